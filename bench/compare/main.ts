@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/compare [PART...] [--profiles default,strict,durable,cache] [--trials 5] [--keep]
+// node bench/run.mjs bench/compare [PART...] [--profiles async,strict,durable,cache] [--trials 5] [--keep]
 //                                  [--baseline FOLDER] [--memory 1Gi] [--clients 50] [--bytes 100] [--requests 20000]
 //                                  [--workloads burst,bgsave]
 //   Compares each profile with plain Sentinel, as docs/comparison.md describes. It needs a build, and no cluster.
@@ -8,7 +8,7 @@
 //   --clients, --bytes and --requests set the load of the part `throughput`.
 //   --workloads selects the workloads of the part `ordinary`, which has 3 trials by default.
 //               The workload `full-filter` needs the path of redisbloom.so in the variable REDIS_BLOOM.
-//   Exits with 1 if a trial of this checkout's profiles failed, if durable lost a write, or if default or cache was worse
+//   Exits with 1 if a trial of this checkout's profiles failed, if durable lost a write, or if async or cache was worse
 //   than plain Sentinel in a workload.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';

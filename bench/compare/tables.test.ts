@@ -5,7 +5,7 @@ import { comparisonPages, fullTables, summary } from './tables.js';
 
 function trial(changes: Partial<ComparisonTrial> = {}): ComparisonTrial {
   const conditions = { commit: 'a', platform: 'Redis', date: 'today', loadAverage: 1 };
-  return { part: 'crash', system: 'default', outageMs: 200, acknowledged: 1000, lost: 0, ...conditions, ...changes };
+  return { part: 'crash', system: 'async', outageMs: 200, acknowledged: 1000, lost: 0, ...conditions, ...changes };
 }
 
 it('the pages show the record (`node bench/run.mjs bench/compare --keep --trials 0` updates them)', () => {

@@ -6,10 +6,10 @@ import { type ComparisonTrial, sum, type TrialConditions, type TrialFigures } fr
 type Trials = readonly ComparisonTrial[];
 type Field = Exclude<keyof TrialFigures, 'error'>;
 
-export const PROFILES = ['default', 'strict', 'durable', 'cache'];
+export const PROFILES = ['async', 'strict', 'durable', 'cache'];
 const NOT_RUN = 'not run';
 /** The systems in the README, with their titles. More columns would not fit a narrow screen. */
-const SUMMARY_COLUMNS = { 'plain default': 'Plain Sentinel', default: '`default`', durable: '`durable`' };
+const SUMMARY_COLUMNS = { 'plain async': 'Plain Sentinel', async: '`async`', durable: '`durable`' };
 
 const COSTS: readonly { title: string; part: string; field: Field; digits?: number; isDetail?: boolean }[] = [
   { title: '`SET` per second', part: 'throughput', field: 'setsPerSecond' },

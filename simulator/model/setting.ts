@@ -3,7 +3,7 @@ import type { PodConfig } from '../../src/programs/agent/state/observed-state.js
 import type { Latency } from './network.js';
 import { Random } from './random.js';
 
-export const PROFILE_NAMES = ['strict', 'durable', 'default', 'cache'] as const;
+export const PROFILE_NAMES = ['strict', 'durable', 'async', 'cache'] as const;
 export type ProfileName = (typeof PROFILE_NAMES)[number];
 
 export const SEVERITIES = ['few', 'many', 'beyond'] as const;
@@ -93,7 +93,7 @@ const KEEPS_VOTES_SHARE = 0.05;
 const PROFILES = {
   strict: { downAfter: 3000, minReplicas: 1, maxLag: 2000, fsync: 'always', tiltPeriod: 5000 },
   durable: { downAfter: 3000, minReplicas: 1, maxLag: 2000, fsync: 'always', tiltPeriod: 5000 },
-  default: { downAfter: 3000, minReplicas: 1, maxLag: 3000, fsync: 'everysec', tiltPeriod: 5000 },
+  async: { downAfter: 3000, minReplicas: 1, maxLag: 3000, fsync: 'everysec', tiltPeriod: 5000 },
   cache: { downAfter: 1000, minReplicas: 0, maxLag: 0, fsync: 'none', tiltPeriod: 3000 },
 } as const;
 
@@ -123,7 +123,7 @@ export interface SettingOptions {
 export function drawSetting(seed: number, options: SettingOptions = {}): Setting {
   const random = new Random(seed, 'setting');
   const drawnProfile = random.pick<ProfileName>(
-    options.isSick ? PROFILE_NAMES : ['strict', 'strict', 'default', 'cache'],
+    options.isSick ? PROFILE_NAMES : ['strict', 'strict', 'async', 'cache'],
   );
   const drawnSeverity = random.pick(['few', 'many', 'many', 'beyond'] as const);
   const shape = random.next();
@@ -149,9 +149,9 @@ export function drawSetting(seed: number, options: SettingOptions = {}): Setting
     whenAbandonedAfter: 12_000,
     minReplicas,
     maxLag,
-    // Half of the `default` topologies with sick members choose flow control, so that both variants meet slow links.
+    // Half of the `async` topologies with sick members choose flow control, so that both variants meet slow links.
     flowControl:
-      options.flowControl ?? (profile === 'strict' || (profile === 'default' && !!options.isSick && seed % 2 === 0)),
+      options.flowControl ?? (profile === 'strict' || (profile === 'async' && !!options.isSick && seed % 2 === 0)),
     strict,
     holdsReplies: profile === 'durable',
     syncsWrites: values.fsync === 'always',

@@ -30,29 +30,24 @@ export const STORIES: readonly Story[] = [
       text: 'The killed server restarts as a replica. Once it is in sync, it can be promoted again.',
     },
   ]),
-  story(
-    'default',
-    'A partition in default: writes are lost',
-    { profile: 'default', acts: [{ at: 9000, act: CUT_OFF }] },
-    [
-      {
-        at: 8500,
-        text: "A client on the master's node writes 50 times per second. In half a second, the node is isolated.",
-      },
-      {
-        at: 9000,
-        text: 'The isolated master cannot distinguish a partition from failed replicas. It accepts writes until their last acknowledgement is 3 s old (maxLag).',
-      },
-      {
-        at: 12_500,
-        text: 'The old master now refuses writes. On the other side, downAfter has passed and a replica is promoted. The new master lacks the writes made since the partition began.',
-      },
-      {
-        at: 39_000,
-        text: 'The partition heals. The old master becomes a replica and discards the writes that it accepted while isolated. They are counted as "lost".',
-      },
-    ],
-  ),
+  story('async', 'A partition in async: writes are lost', { profile: 'async', acts: [{ at: 9000, act: CUT_OFF }] }, [
+    {
+      at: 8500,
+      text: "A client on the master's node writes 50 times per second. In half a second, the node is isolated.",
+    },
+    {
+      at: 9000,
+      text: 'The isolated master cannot distinguish a partition from failed replicas. It accepts writes until their last acknowledgement is 3 s old (maxLag).',
+    },
+    {
+      at: 12_500,
+      text: 'The old master now refuses writes. On the other side, downAfter has passed and a replica is promoted. The new master lacks the writes made since the partition began.',
+    },
+    {
+      at: 39_000,
+      text: 'The partition heals. The old master becomes a replica and discards the writes that it accepted while isolated. They are counted as "lost".',
+    },
+  ]),
   story(
     'strict',
     'A partition in strict: the master is fenced',

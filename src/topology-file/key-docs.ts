@@ -40,8 +40,8 @@ const UNITS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Converts a TypeScript default to YAML. For example, `Duration.seconds(3)` becomes `3s`, `Profile.DEFAULT` becomes
- * `default`, and `Sentinels.withServers()` becomes `with-servers`.
+ * Converts a TypeScript default to YAML. For example, `Duration.seconds(3)` becomes `3s`, `Profile.ASYNC` becomes
+ * `async`, and `Sentinels.withServers()` becomes `with-servers`.
  */
 function toYaml(expression: string): string {
   return expression.replaceAll(/\b[A-Z]\w+\.(\w+)(?:\((\d*)\))?/g, (_, member: string, amount?: string) =>

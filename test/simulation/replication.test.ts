@@ -16,7 +16,7 @@ it('Sentinel messages and pings in the replication stream do not overtake writes
 
 /** Redis by itself would connect only at its next one-second tick. */
 it.each([2, 250, 1000])('a replica that takes %i ms to load its data then connects within 0.1 s', (loadMs) => {
-  const topology = SimulatedTopology.healthy(1, { profile: 'default' });
+  const topology = SimulatedTopology.healthy(1, { profile: 'async' });
   const replica = topology.server(2);
   topology.world.loadMs = () => loadMs;
   let readyAt = 0;

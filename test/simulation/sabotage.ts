@@ -125,7 +125,7 @@ export const SABOTAGES: readonly Sabotage[] = [
   {
     name: 'the repair of Sentinels after a forged hello message',
     differences: { decide: unrepaired },
-    choice: { profile: 'default', severity: 'few', hostile: true },
+    choice: { profile: 'async', severity: 'few', hostile: true },
     kinds: ['kill-sentinel'],
     breaks: ['a password was sent to a non-member', 'a confirmed write is lost'],
   },

@@ -21,6 +21,7 @@ network:
 /** Some features exclude each other, so it takes several topologies to turn all of them on. Add new features here. */
 const FEATURES = {
   'with volumes and official images': `
+profile: async
 sentinels: { separate: { count: 3 } }
 auth: { generated: {}, users: [{ name: shop }] }
 tls: { certManager: { issuer: { name: ours } } }
@@ -34,6 +35,7 @@ access: { master: true, external: { host: redis.example.com, firstPort: 30060 } 
 images: { programs: registry.example.com/programs:1 }
 `,
   'that is a standby': `
+profile: async
 standbyOf: { server: west.example.com }
 access: { sidecar: true }
 images: { programs: registry.example.com/programs:1 }

@@ -39,8 +39,8 @@ export const CHARTS: readonly DocsChart[] = [
   {
     name: 'partition',
     title:
-      'A partition with the default profile: for a few seconds, the isolated master accepts writes that will be lost',
-    urlState: { ...DEFAULT_URL_STATE, profile: 'default', acts: acts('node-of-the-master-isolated') },
+      'A partition with the async profile: for a few seconds, the isolated master accepts writes that will be lost',
+    urlState: { ...DEFAULT_URL_STATE, profile: 'async', acts: acts('node-of-the-master-isolated') },
     before: 1000,
     after: 8000,
     slotMs: 50,

@@ -29,11 +29,11 @@ it.each<[Partial<WorkloadTrial>, string[]]>([
 });
 
 it('an accepted difference excuses no other one in the same workload', () => {
-  const difference = { workload: 'servers-killed', profile: 'default', counts: ['`NOREPLICAS`'], pauses: [] };
+  const difference = { workload: 'servers-killed', profile: 'async', counts: ['`NOREPLICAS`'], pauses: [] };
   expect(reasonFor(difference)).toContain('min-replicas-to-write');
   expect(reasonFor({ ...difference, pauses: ['writes pause for 30.0 s longer'] })).toBeUndefined();
 });
 
 it('a workload without trials does not count as passed', () => {
-  expect(workloadTables([trial('default')])).toMatch(/`bgsave`.*\| not run/);
+  expect(workloadTables([trial('async')])).toMatch(/`bgsave`.*\| not run/);
 });

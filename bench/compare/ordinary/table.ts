@@ -10,12 +10,8 @@ export type WorkloadTrial = WorkloadFigures & TrialConditions;
 type Trials = readonly WorkloadTrial[];
 
 /** The profiles that must never be worse than plain Sentinel. */
-export const JUDGED_PROFILES = ['default', 'cache'];
-const SYSTEMS = ['default', 'cache', 'strict', 'durable'].flatMap((name) => [
-  `plain ${name}`,
-  `baseline ${name}`,
-  name,
-]);
+export const JUDGED_PROFILES = ['async', 'cache'];
+const SYSTEMS = ['async', 'cache', 'strict', 'durable'].flatMap((name) => [`plain ${name}`, `baseline ${name}`, name]);
 /** How much longer than plain Sentinel's a pause may be. */
 const TOLERATED_PAUSE_MS = 1000;
 
@@ -74,7 +70,7 @@ export function workloadTables(trials: Trials): string {
     markdownTable(['Workload', ...systems.map(titleOf)], rows).join('\n'),
     differences.length > 0
       ? ['These results are worse than those of plain Sentinel:\n', ...differences].join('\n')
-      : 'In these trials, `default` and `cache` were never worse than plain Sentinel.',
+      : 'In these trials, `async` and `cache` were never worse than plain Sentinel.',
   ].join('\n\n');
 }
 

@@ -27,7 +27,7 @@ export interface Workload {
   readonly restartsServers?: true;
   /** Whether the result has the number of keys that remain. @default false */
   readonly countsKeys?: true;
-  /** The one way in which `default` or `cache` may be worse than plain Sentinel. Only the protection of data is a reason. */
+  /** The one way in which `async` or `cache` may be worse than plain Sentinel. Only the protection of data is a reason. */
   readonly acceptedDifference?: { readonly pattern: RegExp; readonly reason: string };
   /** Runs before the measurement, and before the probe connects. */
   prepare?(traffic: Traffic): Promise<unknown>;

@@ -66,6 +66,7 @@ export function convert(text: string, name: string, from?: string): Conversion {
   const source = sourceOf(text, warnings, from);
   const old = fullnameOf(source);
   const draft = new TopologyDraft();
+  draft.setDefault('profile', 'async');
   if (source.namespace !== undefined) draft.setDefault('namespace', source.namespace);
   const leaves = walk(source.values, source.format, draft);
   const plain = draft.get('$plainPassword');
@@ -238,7 +239,7 @@ function fileText(conversion: ConversionFields, comments: ReadonlyMap<string, st
     ...commented(`Converted from ${from}.`),
     ...(differences.length > 0 ? ['# Defaults that differ:'] : []),
     ...differences.flatMap((line) => commented(`- ${line}`, '  ')),
-    ...(lines.length > 0 ? lines : ['profile: default']),
+    ...lines,
     ...(notTaken.length > 0 ? ['', '# Not converted:'] : []),
     ...notTaken.flatMap(({ keys, reason }) => commented(`- ${keys.join(', ')}: ${reason}`, '  ')),
     '',

@@ -23,7 +23,7 @@ export function run(
   const output = outputArgument === undefined ? undefined : newFileOf(outputArgument);
   const name = output === undefined ? DEFAULT_NAME : basename(output, extname(output));
   // Reject an invalid topology name before converting.
-  if (output !== undefined) parseTopology(output, 'profile: default\n');
+  if (output !== undefined) parseTopology(output, 'profile: async\n');
   const conversion = converted(file, name, from);
   const text = `${schemaLine(schemaPath(output ?? STDIN, packageDir()))}\n${conversion.text}`;
   // Validate the result so that an invalid file is never written.

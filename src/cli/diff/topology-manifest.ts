@@ -108,9 +108,9 @@ export class TopologyManifest {
   }
 
   /** The topology's profile (such as `strict`), inferred from the agent's environment variables. */
-  get profile(): 'strict' | 'default' | 'cache' {
+  get profile(): 'strict' | 'async' | 'cache' {
     if (this.setting('STRICT') === 'yes') return 'strict';
-    return this.setting('MIN_REPLICAS') === '0' ? 'cache' : 'default';
+    return this.setting('MIN_REPLICAS') === '0' ? 'cache' : 'async';
   }
 }
 

@@ -12,7 +12,7 @@ import { printResult, wrapped } from '../shared/terminal.js';
 
 /** The settings in a new topology file. Only those with `isEnabled` are active. The others are commented out. */
 const TEMPLATE_SETTINGS: readonly { readonly key: string; readonly line: string; readonly isEnabled?: true }[] = [
-  { key: 'profile', line: 'profile: default', isEnabled: true },
+  { key: 'profile', line: 'profile: durable', isEnabled: true },
   // Without a version, an upgrade of the library could also upgrade the engine, which cannot be rolled back.
   { key: 'engine', line: `engine: { redis: "${REDIS_VERSION}" }`, isEnabled: true },
   { key: 'memory', line: 'memory: 1Gi', isEnabled: true },

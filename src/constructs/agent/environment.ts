@@ -199,7 +199,7 @@ export interface FailoverOptions {
    */
   readonly downAfter?: Duration;
   /**
-   * The timeout of a failover that the Sentinels perform without the agents, as they can in `default` and `cache`. They
+   * The timeout of a failover that the Sentinels perform without the agents, as they can in `async` and `cache`. They
    * retry after twice this time.
    * @default Duration.seconds(10)
    */
@@ -219,7 +219,7 @@ export interface FailoverOptions {
   /**
    * Fails over after one second instead of after `downAfter` if the master's node is lost. Requires the durable profile.
    * A node that pauses for a second then causes a failover too.
-   * @default - `true` with the durable profile, otherwise `false`
+   * @default true - `false` with the async profile, and with strict or cache
    */
   readonly detectNodeLoss?: boolean;
   /**

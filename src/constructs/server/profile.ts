@@ -21,7 +21,7 @@ export interface Recovery {
 }
 
 interface ProfileValues {
-  readonly name: 'default' | 'strict' | 'durable' | 'cache';
+  readonly name: 'async' | 'strict' | 'durable' | 'cache';
   readonly downAfter: Duration;
   readonly minReplicasToWrite: number;
   readonly maxLag: Duration;
@@ -53,15 +53,16 @@ const RECOVERY_DELAYS = { whenEmptyAfter: WAIT_FOR_DATA, whenAbandonedAfter: WAI
  * break the profile's guarantee.
  *
  * @example
- * new RedisSentinel(chart, 'Orders', { profile: Profile.STRICT });
+ * new RedisSentinel(chart, 'Pages', { profile: Profile.CACHE });
  */
 export class Profile {
   /**
-   * For most workloads. A failover can lose the writes that had not reached the promoted replica. With three servers, a
-   * partition loses at most 5 s of writes (`maxLag` + 2 s) more than that. Slow replicas never pause the writers.
+   * For the highest write rate with volumes, for two servers, and for separate Sentinels. A failover can lose the writes
+   * that had not reached the promoted replica. With three servers, a partition loses at most 5 s of writes (`maxLag` +
+   * 2 s) more than that. Slow replicas never pause the writers.
    */
-  static readonly DEFAULT = new Profile({
-    name: 'default',
+  static readonly ASYNC = new Profile({
+    name: 'async',
     downAfter: Duration.seconds(3),
     minReplicasToWrite: 1,
     maxLag: Duration.seconds(3),
@@ -93,7 +94,7 @@ export class Profile {
   });
 
   /**
-   * Like `STRICT`, but the application needs no `WAIT`. No acknowledged write is lost in any combination of crashes,
+   * The default. The application needs no `WAIT`. No acknowledged write is lost in any combination of crashes,
    * pauses, partitions and power cuts, nor if one volume is lost as well. A proxy in each pod delays every reply until a
    * majority of the servers has the data on disk. Each command, including a read, therefore waits for a replica.
    */

@@ -37,7 +37,7 @@ import { topologyWarnings } from './warnings.js';
  * Redis or Valkey servers with Sentinel, and the Kubernetes objects that they need.
  *
  * One server is the master and the others are its replicas. The Sentinels detect a failed master, and the agents in the
- * pods elect and promote a replica. In the profiles `default` and `cache`, the Sentinels can also promote one. No
+ * pods elect and promote a replica. In the profiles `async` and `cache`, the Sentinels can also promote one. No
  * failover is possible while a majority of the Sentinels is down. Replication is asynchronous, and `profile` determines
  * which writes a failure can lose.
  *

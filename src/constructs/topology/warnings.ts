@@ -5,6 +5,7 @@ import { nearest } from '../schema/nearest.js';
 import { canonicalDirective, knownDirectives, whyManaged } from '../server/managed-directives.js';
 import { expressionOf } from './props/backup.js';
 import { resolveNetwork } from './props/network.js';
+import { resolveProfile } from './props/profile.js';
 import type { RedisSentinelProps } from './props.js';
 
 /** Returns a message for each combination of props that is valid, but is unlikely to work as intended. */
@@ -59,9 +60,10 @@ function* unsafeDefragmentation({ redisConfig = {}, engine, ioThreads = 1 }: Red
   else if (kind === 'redis' && ioThreads > 1) yield `redisConfig.activedefrag can crash redis with ioThreads. ${fix}`;
 }
 
-function* evictedWrites({ profile, maxmemoryPolicy = 'noeviction' }: RedisSentinelProps): Generator<string> {
-  const name = profile?.values.name;
-  if (maxmemoryPolicy === 'noeviction' || (name !== 'strict' && name !== 'durable')) return;
+function* evictedWrites(props: RedisSentinelProps): Generator<string> {
+  const { maxmemoryPolicy = 'noeviction' } = props;
+  const { name, strict } = resolveProfile(props).profile.values;
+  if (maxmemoryPolicy === 'noeviction' || !strict) return;
   yield `With \`maxmemoryPolicy: ${maxmemoryPolicy}\`, a full server deletes keys whose writes \`profile: ${name}\` has confirmed. Remove maxmemoryPolicy, or keep data that may be evicted in a separate topology with \`profile: cache\`.`;
 }
 

@@ -79,7 +79,8 @@ const finding = (cause: string, text: RegExp) => ({ cause, text: expect.stringMa
 describe('with TLS and users, the first finding of diagnose is', () => {
   const { cdkrs, start, findings } = stage(
     'secured',
-    `memory: 256Mi
+    `profile: async
+memory: 256Mi
 tls: { secret: { name: shop-tls } }
 auth:
   secret: { name: shop-auth }
@@ -132,7 +133,7 @@ describe('in a cache, the first finding of diagnose is', () => {
 
 describe('with few resources, the first finding of diagnose is', () => {
   const file =
-    'memory: 256Mi\nauth: { secret: { name: shop-auth } }\nresources: { redis: { cpu: 50m, limits: { cpu: 50m } } }\n';
+    'profile: async\nmemory: 256Mi\nauth: { secret: { name: shop-auth } }\nresources: { redis: { cpu: 50m, limits: { cpu: 50m } } }\n';
   const { onMaster, start, findings } = stage('limited', file, onSmallVolume);
 
   it('the CPU limit', async () => {

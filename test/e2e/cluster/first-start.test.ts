@@ -17,7 +17,7 @@ import type { KubeObject, Pod } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 import { Pending, until } from './support/wait.js';
 
-const WORKING = { memory: '128Mi', auth: { generated: {} }, verification: true };
+const WORKING = { profile: 'async', memory: '128Mi', auth: { generated: {} }, verification: true };
 const nodes = await new Kubectl('default').list<KubeObject & { spec: { taints?: unknown[] } }>('nodes');
 const hostname = nodes.find(({ spec }) => !spec.taints?.length)?.metadata.labels?.['kubernetes.io/hostname'];
 const ONE_NODE = { pod: { nodeSelector: { 'kubernetes.io/hostname': hostname } } };

@@ -25,7 +25,7 @@ const COUNT_CURRENT = `local count = 0
   return count`;
 
 it('the only current copy is kept, reported and restorable if its pod returns after a recovery', async () => {
-  const objects = objectsOf('{ name: cache, memory: 256Mi }') as unknown as KubeObject[];
+  const objects = objectsOf('{ name: cache, profile: async, memory: 256Mi }') as unknown as KubeObject[];
   const deployment = await Deployment.create(RenderedTopology.from(objects, 'cache'), 'returning-pod');
   onTestFinished(() => deployment.delete());
   const { kubectl, client } = deployment;

@@ -7,7 +7,7 @@ const USERS = 'auth: { secret: { name: cache-auth }, users: [{ name: shop, keys:
 
 it.each([
   { key: 'shop', old: `${PASSWORD}-of-shop`, more: 'profile: durable' },
-  { key: 'password', old: PASSWORD, more: 'tls: { secret: { name: cache-tls } }' },
+  { key: 'password', old: PASSWORD, more: 'profile: async\ntls: { secret: { name: cache-tls } }' },
 ])('revoke proves that the old value of $key is refused, with ACL users and $more', async ({ key, old, more }) => {
   const { topology, shell } = await workspace(`revoke-${key}`, `memory: 256Mi\n${USERS}\n${more}`);
   const revoke = (password: string) => `echo ${password} | cdkrs revoke cache --password-file /dev/stdin --yes`;

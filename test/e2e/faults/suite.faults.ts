@@ -14,9 +14,9 @@ interface Case {
 
 /** Each safeguard, with a fault that loses writes without it. */
 const cases: readonly Case[] = [
-  { sabotage: NO_POSITIONS, profile: 'default', fault: 'all pods deleted and the volume of the master lost' },
-  { sabotage: NO_POSITIONS, profile: 'default', fault: 'master killed while its only replica synchronises' },
-  { sabotage: NO_SWITCHOVER, profile: 'default', fault: 'pod of the master deleted' },
+  { sabotage: NO_POSITIONS, profile: 'async', fault: 'all pods deleted and the volume of the master lost' },
+  { sabotage: NO_POSITIONS, profile: 'async', fault: 'master killed while its only replica synchronises' },
+  { sabotage: NO_SWITCHOVER, profile: 'async', fault: 'pod of the master deleted' },
 ];
 
 const chosen = cases.filter(({ fault }) => isChosen(fault));

@@ -17,7 +17,7 @@ import { securedProps } from './secured.js';
 const PROFILES: Record<ProfileName, Profile> = {
   strict: Profile.STRICT,
   durable: Profile.DURABLE,
-  default: Profile.DEFAULT,
+  async: Profile.ASYNC,
   cache: Profile.CACHE,
 };
 

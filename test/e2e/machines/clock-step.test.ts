@@ -23,7 +23,7 @@ itOnMachines(
 
 itOnMachines(
   'writes still reach the disks after all clocks have stepped back',
-  { profiles: ['default'] },
+  { profiles: ['async'] },
   async (trial) => {
     const { machines, rehearsal } = trial;
     for (const pod of rehearsal.servers) machines.configure(pod, { clockOffsetSeconds: -60 });

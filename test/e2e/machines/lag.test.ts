@@ -28,19 +28,19 @@ itOnMachines(
     const restore = await narrowLink(trial, 'large');
     await sleep(30_000);
     if (profile === 'strict') await untilCondition(trial, master, 'WritesThrottled');
-    if (profile === 'default') await untilCondition(trial, master, 'ReplicaLagging');
+    if (profile === 'async') await untilCondition(trial, master, 'ReplicaLagging');
     expect(writer.lastError).toBe('none');
     await machines.replacePod(master);
     await restore();
     // Without flow control, no replica catches up in time, so the topology waits for the same master.
-    expect(profile === 'default' ? (await recovered(trial)).lost : await expectOneFailover(trial)).toBe(0);
+    expect(profile === 'async' ? (await recovered(trial)).lost : await expectOneFailover(trial)).toBe(0);
   },
 );
 
 // This link also drops the Sentinels' PINGs, so they may replace the master before it crashes.
 itOnMachines(
   'with flow control, a master behind a congested link loses at most maxLag + 2 s of writes',
-  { profiles: ['default', 'strict'], props: { writeSafety: { flowControl: true } }, writer: LARGE_WRITES },
+  { profiles: ['async', 'strict'], props: { writeSafety: { flowControl: true } }, writer: LARGE_WRITES },
   async (trial) => {
     const { machines, master, profile } = trial;
     const restore = await narrowLink(trial, 'all');
@@ -54,7 +54,7 @@ itOnMachines(
 
 itOnMachines(
   'lag is only reported without flow control',
-  { profiles: ['default', 'cache'], writer: LARGE_WRITES },
+  { profiles: ['async', 'cache'], writer: LARGE_WRITES },
   async (trial) => {
     const { machines, master, replicas, rehearsal } = trial;
     await machines.slowLink([{ from: replicas, container: 'redis', to: master }], { bytesPerSecond: 200_000 });

@@ -13,7 +13,7 @@ import {
 
 itOnMachines(
   'a master whose volume fails is replaced once, and does not take its role back',
-  { profiles: PERSISTENT_PROFILES, always: 'default on redis' },
+  { profiles: PERSISTENT_PROFILES, always: 'async on redis' },
   async (trial) => {
     const { machines, rehearsal, master } = trial;
     await machines.disk(master).fail();

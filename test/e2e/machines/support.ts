@@ -13,7 +13,7 @@ import { isLong } from '../../support/long.js';
 import { canRunMachines, Machines } from '../../support/machines/machines.js';
 
 export const PROFILES = {
-  default: Profile.DEFAULT,
+  async: Profile.ASYNC,
   strict: Profile.STRICT,
   durable: Profile.DURABLE,
   cache: Profile.CACHE,
@@ -22,7 +22,7 @@ type ProfileName = keyof typeof PROFILES;
 export const ENGINES = ['redis', 'valkey'] as const;
 type EngineName = (typeof ENGINES)[number];
 
-export const PERSISTENT_PROFILES = ['default', 'strict', 'durable'] as const;
+export const PERSISTENT_PROFILES = ['async', 'strict', 'durable'] as const;
 export const ALL_PROFILES = [...PERSISTENT_PROFILES, 'cache'] as const;
 
 /** How soon writes must resume after one member's fault. FAULT_SLACK relaxes this on a busy machine. */

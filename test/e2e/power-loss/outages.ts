@@ -108,7 +108,7 @@ export class OutageRun {
     const result: OutageResult = { cuts: 0, lost: 0 };
     try {
       await populate(this.rehearsal, await this.rehearsal.healthy(), FILLER_KEYS);
-      // Even `default` has the filler keys on disk by then.
+      // Even `async` has the filler keys on disk by then.
       await sleep(3000);
       for (let index = 0; index < count; index++) {
         const during = activities[index % activities.length] as ActivityName;

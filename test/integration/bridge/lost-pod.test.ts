@@ -7,7 +7,7 @@ import { SOON, startSites } from './sites.js';
 
 const TIMEOUT = { timeout: 300_000 };
 const PROFILES = [
-  ['default', {}],
+  ['async', {}],
   ['durable', { profile: Profile.DURABLE }],
 ] as const;
 

@@ -44,9 +44,9 @@ describe.skipIf(!hasJava || !hasHaproxy)("Redisson's RLock (a JDK and Maven)", W
 
   describe.skipIf(!canDropPackets())('if the master is cut off (root)', () => {
     it.for([
-      { holders: 'can have two holders', name: 'default', profile: Profile.DEFAULT, route: 'sidecar' },
+      { holders: 'can have two holders', name: 'async', profile: Profile.ASYNC, route: 'sidecar' },
       { holders: 'has one holder', name: 'durable', profile: Profile.DURABLE, route: 'sidecar' },
-      { holders: 'has one holder', name: 'default', profile: Profile.DEFAULT, route: 'sentinels' },
+      { holders: 'has one holder', name: 'async', profile: Profile.ASYNC, route: 'sentinels' },
       { holders: 'has one holder', name: 'durable', profile: Profile.DURABLE, route: 'sentinels' },
     ] as const)('$holders in $name, through the $route', async ({ holders, name, profile, route }) => {
       const { twice, held } = await cutOffMaster(profile, route);

@@ -36,7 +36,7 @@ function untilReported(rehearsal: Rehearsal, command: string) {
 }
 
 it.for<[string, RedisSentinelProps]>([
-  ['default', {}],
+  ['async', {}],
   ['cache', { profile: Profile.CACHE }],
   ['strict', { profile: Profile.STRICT }],
   ['Valkey', { engine: Engine.valkey() }],

@@ -13,7 +13,7 @@ import { ALL, fill, kept } from '../topology/support/data.js';
 // cluster. If no data were lost here, the suite's results would prove nothing.
 
 async function healthyWithout(sabotage: Sabotage) {
-  const manifest = await sabotaged(topologyOf('default', 'redis'), sabotage);
+  const manifest = await sabotaged(topologyOf('async', 'redis'), sabotage);
   const rehearsal = await Rehearsal.create(manifest.objects as KubeObject[]);
   closeAfterTest(rehearsal);
   rehearsal.start();
@@ -62,7 +62,7 @@ it('a switchover with plain SENTINEL FAILOVER loses acknowledged writes', async 
 });
 
 it('with all safeguards, the same switchover loses no write', async () => {
-  const rehearsal = await Rehearsal.create(topologyOf('default', 'redis').objects as KubeObject[]);
+  const rehearsal = await Rehearsal.create(topologyOf('async', 'redis').objects as KubeObject[]);
   closeAfterTest(rehearsal);
   rehearsal.start();
   const master = await rehearsal.healthy();

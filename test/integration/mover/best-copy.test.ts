@@ -22,7 +22,7 @@ async function migrating(profile: Profile) {
 }
 
 it('a forced cutover announces the best copy, and checks the result', TIMEOUT, async () => {
-  const { rehearsal, link, migration, run, serve } = await migrating(Profile.DEFAULT);
+  const { rehearsal, link, migration, run, serve } = await migrating(Profile.ASYNC);
   const { mover } = migration;
   await serve<MoverCommand>('mover', async (command, reply: (event: MoverEvent) => void) =>
     command.command === 'cutover'

@@ -39,7 +39,7 @@ test('exits with 1 if the verification fails, prints the failure, and keeps the 
 });
 
 test.each([
-  { profile: Profile.DEFAULT, masterPort: 6379 },
+  { profile: Profile.ASYNC, masterPort: 6379 },
   { profile: Profile.DURABLE, masterPort: 6380 },
 ])(
   'keeps a topology running on request, and prints the port $masterPort for clients',

@@ -49,7 +49,7 @@ it('neither kills nor fails over a strict master that runs a long script', async
 });
 
 it.for([
-  ['default', Profile.DEFAULT],
+  ['async', Profile.ASYNC],
   ['cache', Profile.CACHE],
 ] as const)("lets a replica's script run beyond down-after, and kills it after 10 s: %s", async ([, profile]) => {
   const { rehearsal, master } = await healthyRehearsal({ profile });

@@ -186,7 +186,7 @@ async function readAs({ rehearsal, master, replica }: Topology, { user, values: 
 }
 
 it.for<[string, 'redis' | 'valkey', RedisSentinelProps]>([
-  ['default', 'redis', {}],
+  ['async', 'redis', {}],
   ['durable', 'valkey', { profile: Profile.DURABLE, engine: Engine.valkey() }],
 ])(
   'during a rotation, each credential opens and reveals only what is documented: %s on %s',

@@ -46,7 +46,7 @@ it.each(INSTALLED.map(({ kind }) => kind))(
   120_000,
 );
 
-it.each(INSTALLED.map(({ kind }, i) => ({ kind, profile: i === 0 ? Profile.DEFAULT : Profile.DURABLE })))(
+it.each(INSTALLED.map(({ kind }, i) => ({ kind, profile: i === 0 ? Profile.ASYNC : Profile.DURABLE })))(
   "on $kind, the probes of `verify` and `revoke` are no denials, and do not hide an application's",
   async ({ kind, profile }) => {
     const verification = { compareKeys: 10, drill: Drill.switchover() };

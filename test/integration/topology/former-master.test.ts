@@ -1,4 +1,4 @@
-// In `default`, an election needs no proof. The old data of a former master must still not replace newer data.
+// In `async`, an election needs no proof. The old data of a former master must still not replace newer data.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';

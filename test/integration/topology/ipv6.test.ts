@@ -59,7 +59,7 @@ async function addLocalAddresses(rehearsal: Rehearsal): Promise<void> {
 }
 
 const TOPOLOGIES: Record<string, RedisSentinelProps> = {
-  default: {},
+  async: {},
   durable: { profile: Profile.DURABLE },
   ...(hasOpenssl() && { 'strict with TLS': { profile: Profile.STRICT, tls: Tls.fromSecret() } }),
 };

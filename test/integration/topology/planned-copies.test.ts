@@ -230,7 +230,7 @@ it.for([
 });
 
 it.for<[string, RedisSentinelProps]>([
-  ['default', {}],
+  ['async', {}],
   ['Valkey', { engine: Engine.valkey() }],
 ])('reports the copy of a replica whose lost writes follow a larger message: %s', LONG, async ([, props], { skip }) => {
   skip(props.engine !== undefined && !hasEngine('valkey'), 'Valkey is not installed');
@@ -254,7 +254,7 @@ it.for<[string, RedisSentinelProps]>([
 });
 
 it.for<[string, RedisSentinelProps]>([
-  ['default', {}],
+  ['async', {}],
   ['Valkey', { engine: Engine.valkey() }],
 ])('SENTINEL FAILOVER on an idle topology reports no copy: %s', LONG, async ([, props], { skip }) => {
   skip(props.engine !== undefined && !hasEngine('valkey'), 'Valkey is not installed');

@@ -22,7 +22,7 @@ it('moves the master at most twice in a rolling restart, and loses nothing', { t
 });
 
 const PROFILES = [
-  ['default', Profile.DEFAULT],
+  ['async', Profile.ASYNC],
   ['strict', Profile.STRICT],
 ] as const;
 

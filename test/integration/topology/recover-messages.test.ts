@@ -63,7 +63,7 @@ async function expectOperatorToChoose(rehearsal: Rehearsal, refusal: string): Pr
 }
 
 it.each([
-  ['truncated base files', Profile.DEFAULT, truncateBase, false],
+  ['truncated base files', Profile.ASYNC, truncateBase, false],
   ['a zeroed block in durable', Profile.DURABLE, zeroBlock, false],
   ['truncated base files of a later epoch', Profile.STRICT, truncateBase, true],
 ])('prefers an intact copy that lacks mostly messages to %s', TIMEOUT, async (_, profile, damage, hasSwitchover) => {
@@ -80,7 +80,7 @@ it.each([
 });
 
 it('recommends no server if a rewrite has removed the marks that the copies had in common', TIMEOUT, async () => {
-  const { rehearsal, master } = await filled(Profile.DEFAULT);
+  const { rehearsal, master } = await filled(Profile.ASYNC);
   await rehearsal.crashPod(INTACT);
   await publishAndWrite(rehearsal, master);
   for (const pod of DAMAGED) await rewrite(rehearsal, pod);

@@ -29,7 +29,7 @@ async function stopped(profile: Profile, states: readonly VolumeState[]) {
 }
 
 it('prefers a damaged copy to an intact one that lacks more, and deletes a kept copy', TIMEOUT, async () => {
-  const { rehearsal, recover } = await stopped(Profile.DEFAULT, ['damaged', 'damaged', 'stale']);
+  const { rehearsal, recover } = await stopped(Profile.ASYNC, ['damaged', 'damaged', 'stale']);
   rehearsal.start();
   await untilLogged(rehearsal, 'servers 0 and 1 cannot be read');
   const { stdout, stderr } = await recover('--yes');
@@ -66,7 +66,7 @@ it('refuses a lone stale pod, advises waiting, and ranks a torn file above a sta
 });
 
 it.each([
-  ['default', {}, 'cache-0'],
+  ['async', {}, 'cache-0'],
   ['durable', { profile: Profile.DURABLE }, 'cache-2'],
   ['snapshots', { persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) }, 'cache-1'],
 ])(
@@ -229,7 +229,7 @@ it('refuses a restore if its server becomes the master while the copy is being p
 });
 
 it.each([
-  ['default', Profile.DEFAULT],
+  ['async', Profile.ASYNC],
   ['durable', Profile.DURABLE],
 ])('restores the snapshot of a planned stop if every AOF is damaged afterwards: %s', TIMEOUT, async (_, profile) => {
   const { rehearsal, master } = await healthyRehearsal({ profile });

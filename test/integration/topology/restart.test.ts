@@ -52,7 +52,7 @@ async function startSlowly(rehearsal: Rehearsal, pod: string): Promise<void> {
 for (const [name, props] of [
   ['strict', STRICT],
   ['durable', { profile: Profile.DURABLE }],
-  ['default', {}],
+  ['async', {}],
   ['Valkey', { ...STRICT, engine: Engine.valkey() }],
 ] as const) {
   it.skipIf('engine' in props && !hasEngine('valkey'))(

@@ -14,9 +14,9 @@ const KEY_LOAD_DELAY = '100000';
 // Regression test: a loading head replied MASTERDOWN to PSYNC. Replicas then fell back to SYNC, and if that arrived just
 // after the load, they never acknowledged a write. The migration stayed in the phase `copying`.
 it.for([
-  { engine: 'redis', profile: 'DEFAULT' },
+  { engine: 'redis', profile: 'ASYNC' },
   { engine: 'redis', profile: 'STRICT' },
-  { engine: 'valkey', profile: 'DEFAULT' },
+  { engine: 'valkey', profile: 'ASYNC' },
 ] as const)('replicas never fall back to SYNC while the head loads: $engine, $profile', async (options, { skip }) => {
   skip(!hasEngine(options.engine));
   const rehearsal = await receivingRehearsal({ engine: Engine[options.engine](), profile: Profile[options.profile] });

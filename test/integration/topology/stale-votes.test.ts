@@ -58,7 +58,7 @@ async function expectVotesCleared(props: RedisSentinelProps): Promise<void> {
 }
 
 describe.skipIf(!hasEngine('valkey'))('after a failover, stale votes are cleared without restarting a Sentinel', () => {
-  it.each(['DEFAULT', 'CACHE', 'DURABLE'] as const)('with Profile.%s', (name) =>
+  it.each(['ASYNC', 'CACHE', 'DURABLE'] as const)('with Profile.%s', (name) =>
     expectVotesCleared({ profile: Profile[name] }),
   );
 

@@ -6,7 +6,7 @@ import { addKeys } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 // Regression test: after an unexpected reply to PSYNC, a replica synced with SYNC. It then counted its offset from zero.
-it.for(['DEFAULT', 'STRICT', 'DURABLE'] as const)(
+it.for(['ASYNC', 'STRICT', 'DURABLE'] as const)(
   "a replica has its master's offset after a failed PSYNC: %s",
   async (profile) => {
     const { rehearsal, master } = await healthyRehearsal({ engine: Engine.redis(), profile: Profile[profile] });

@@ -78,7 +78,7 @@ test('a drill does not count the server of a pod that is being deleted as recove
 });
 
 test.each([
-  ['default', Profile.DEFAULT],
+  ['async', Profile.ASYNC],
   ['durable', Profile.DURABLE],
 ])('a drill in the %s profile waits for a server that outlives its preStop hook', async (_, profile) => {
   const { rehearsal, master } = await rehearsed({ profile }, Drill.observe());

@@ -1,5 +1,5 @@
 /*
- * A model of failovers in `default` and `cache`, for the Spin model checker. Read docs/protocol.md first.
+ * A model of failovers in `async` and `cache`, for the Spin model checker. Read docs/protocol.md first.
  *
  * Invariant: once a majority of the Sentinels has reported a master, no majority reports a master of an earlier election.
  * Replicas copy the master that the Sentinels report, so such a return would discard all writes of the successor.

@@ -6,7 +6,7 @@ import { SimulatedTopology } from '../support/simulated-topology.js';
 
 /** Each scenario runs with several seeds, which vary the timing. */
 const SEEDS = Array.from({ length: share(20) }, (_, index) => index + 1);
-const PROFILES: readonly ProfileName[] = ['strict', 'default', 'cache'];
+const PROFILES: readonly ProfileName[] = ['strict', 'async', 'cache'];
 
 describe.each(PROFILES)('profile %s', (profile) => {
   it('a killed master is replaced within 1 s by a single failover, and no confirmed write is lost', () => {
@@ -180,7 +180,7 @@ describe('profile strict', () => {
 });
 
 // In the cache profile, down-after expires before such a slow election ends, so a Sentinel is elected first.
-describe.each(['strict', 'default', 'cache'] as const)('profile %s', (profile) => {
+describe.each(['strict', 'async', 'cache'] as const)('profile %s', (profile) => {
   it('one crash causes only one failover when each request takes 0.2 s', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile }, { queryMs: 200 });

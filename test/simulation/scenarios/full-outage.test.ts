@@ -5,7 +5,7 @@ import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
 const SEEDS = Array.from({ length: share(20) }, (_, index) => index + 1);
-const PERSISTENT: readonly ProfileName[] = ['strict', 'default'];
+const PERSISTENT: readonly ProfileName[] = ['strict', 'async'];
 /** Timings of a dataset that takes a while to load, in milliseconds. */
 const SLOW_TO_LOAD = { loadMs: 2500, copyMs: 500, rewriteMs: 100 };
 
@@ -73,10 +73,10 @@ describe.each(PERSISTENT)('after a full outage (%s)', (profile) => {
   });
 });
 
-describe('after a full outage of five servers (default)', () => {
+describe('after a full outage of five servers (async)', () => {
   it('exactly one of four candidates is promoted', () => {
     for (const seed of SEEDS) {
-      const topology = SimulatedTopology.healthy(seed, { profile: 'default', servers: 5 });
+      const topology = SimulatedTopology.healthy(seed, { profile: 'async', servers: 5 });
       topology.run(3000);
       const before = topology.failovers;
       stopAll(topology, [0]);

@@ -37,7 +37,7 @@ function acceptedShare(topology: SimulatedTopology, seconds: number): number {
 }
 
 describe.each<SettingOptions>([
-  { profile: 'default', flowControl: true },
+  { profile: 'async', flowControl: true },
   { profile: 'strict' },
   { profile: 'strict', servers: 5 },
 ])('with %o', (options) => {
@@ -104,7 +104,7 @@ describe.each<SettingOptions>([
 });
 
 it('the wait for a master that has stopped without a switchover has a timeout', () =>
-  forEachSeed({ profile: 'default' }, (topology) => {
+  forEachSeed({ profile: 'async' }, (topology) => {
     topology.limitBandwidth(0, BYTES_PER_SECOND / 30);
     topology.run(3000);
     topology.delete(0, Infinity);
@@ -113,7 +113,7 @@ it('the wait for a master that has stopped without a switchover has a timeout', 
   }));
 
 it('the Sentinels cannot promote a lagging replica, even after the master is gone', () =>
-  forEachSeed({ profile: 'default' }, (topology) => {
+  forEachSeed({ profile: 'async' }, (topology) => {
     topology.limitBandwidth(1, BYTES_PER_SECOND / 3);
     topology.run(10_000);
     topology.crash(0);
@@ -121,24 +121,23 @@ it('the Sentinels cannot promote a lagging replica, even after the master is gon
     expect([topology.server(1).priority, topology.server(2).priority]).toEqual([0, 100]);
   }));
 
-describe.each<SettingOptions>([
-  { profile: 'default' },
-  { profile: 'cache' },
-  { profile: 'strict', flowControl: false },
-])('with %o', (options) => {
-  it('lag is reported, and slows no writer', () =>
-    forEachSeed(options, (topology) => {
-      topology.limitBandwidth(0, BYTES_PER_SECOND / 3);
-      topology.run(10_000);
-      // The writers send at random intervals, so the share varies. Flow control would reduce it to a third.
-      expect(acceptedShare(topology, 15)).toBeGreaterThan(0.85);
-      expect([topology.logged('flow-control'), topology.failovers]).toEqual([0, 0]);
-      expect(driverOf(topology, 0).memory.lag.replicas).toMatchObject([{ isLagging: true }, { isLagging: true }]);
-    }));
-});
+describe.each<SettingOptions>([{ profile: 'async' }, { profile: 'cache' }, { profile: 'strict', flowControl: false }])(
+  'with %o',
+  (options) => {
+    it('lag is reported, and slows no writer', () =>
+      forEachSeed(options, (topology) => {
+        topology.limitBandwidth(0, BYTES_PER_SECOND / 3);
+        topology.run(10_000);
+        // The writers send at random intervals, so the share varies. Flow control would reduce it to a third.
+        expect(acceptedShare(topology, 15)).toBeGreaterThan(0.85);
+        expect([topology.logged('flow-control'), topology.failovers]).toEqual([0, 0]);
+        expect(driverOf(topology, 0).memory.lag.replicas).toMatchObject([{ isLagging: true }, { isLagging: true }]);
+      }));
+  },
+);
 
 it.each([3, 30, 300])('without flow control, a deletion loses nothing on a link that is %i times too slow', (factor) =>
-  forEachSeed({ profile: 'default' }, (topology) => {
+  forEachSeed({ profile: 'async' }, (topology) => {
     const heal = topology.limitBandwidth(0, BYTES_PER_SECOND / factor);
     topology.run(factor === 300 ? 2000 : 15_000);
     topology.delete(0, 7000);
@@ -152,8 +151,8 @@ it.each([3, 30, 300])('without flow control, a deletion loses nothing on a link 
 
 // Regression test: the wait ended between the master's return and its promise, and a lagging replica was elected.
 it.each<SettingOptions>([
-  { profile: 'default' },
-  { profile: 'default', servers: 5 },
+  { profile: 'async' },
+  { profile: 'async', servers: 5 },
   { profile: 'strict', flowControl: false },
 ])('a deleted master that returns at the end of the wait for it keeps its last writes (%o)', (options) =>
   forEachSeed(options, (topology) => {
@@ -178,8 +177,8 @@ it.each<[string, SettingOptions, string | undefined, (topology: SimulatedTopolog
     (one) => one.blockPort(1, 'agent'),
   ],
   ["a replica's disk has failed", { profile: 'strict' }, 'TooFewAgents', (one) => one.failDisk(1)],
-  ['the Sentinels need no agents', { profile: 'default' }, undefined, (one) => one.blockPort(0, 'agent')],
-  ['one of three pods is down', { profile: 'default' }, 'TooFewSentinels', (one) => one.crash(1)],
+  ['the Sentinels need no agents', { profile: 'async' }, undefined, (one) => one.blockPort(0, 'agent')],
+  ['one of three pods is down', { profile: 'async' }, 'TooFewSentinels', (one) => one.crash(1)],
   ['one of five pods is down', { profile: 'strict', servers: 5 }, undefined, (one) => one.crash(1)],
 ])('if %s (%o), the obstacle to a failover is %s', (_, options, reason, inject) =>
   forEachSeed(options, (topology) => {

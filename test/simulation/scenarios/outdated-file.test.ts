@@ -8,7 +8,7 @@ const SLOW_TO_WRITE = { copyMs: 200, loadMs: 100, rewriteMs: 10_000, waitShare: 
 
 const copies = (text: string) => / redis-\d +has completed a full sync from /.test(text);
 
-function healthy(seed: number, profile: 'strict' | 'default'): SimulatedTopology {
+function healthy(seed: number, profile: 'strict' | 'async'): SimulatedTopology {
   const topology = SimulatedTopology.healthy(seed, { profile }, SLOW_TO_WRITE);
   // Wait for the initial AOF rewrites to finish.
   topology.run(18_000);
@@ -26,7 +26,7 @@ function restartAll(topology: SimulatedTopology): void {
 /**
  * Kills the master permanently and restarts the replicas while their AOF rewrites after a full sync are still running.
  */
-function endedTooSoon(seed: number, profile: 'strict' | 'default'): SimulatedTopology {
+function endedTooSoon(seed: number, profile: 'strict' | 'async'): SimulatedTopology {
   const topology = healthy(seed, profile);
   restartAll(topology);
   topology.run(2000);
@@ -49,9 +49,9 @@ describe('between a full sync and the end of the AOF rewrite', () => {
     }
   });
 
-  it('default promotes a replica of a permanently lost master', () => {
+  it('async promotes a replica of a permanently lost master', () => {
     for (const seed of SEEDS) {
-      const topology = endedTooSoon(seed, 'default');
+      const topology = endedTooSoon(seed, 'async');
       topology.becomesHealthy(120_000, [0]);
     }
   });

@@ -184,7 +184,7 @@ describe.each(['durable', 'strict'] as const)('%s', (profile) => {
     }));
 });
 
-describe.each(['durable', 'default'] as const)('%s', (profile) => {
+describe.each(['durable', 'async'] as const)('%s', (profile) => {
   const steps = ['switchover-started', 'election-started epoch=2', 'candidate-chosen to=redis-1', 'elected epoch=2'];
 
   it.each(steps.flatMap((step) => [0, 1].map((ordinal) => [ordinal, step] as const)))(
@@ -202,7 +202,7 @@ describe.each(['durable', 'default'] as const)('%s', (profile) => {
   );
 });
 
-describe.each(['default', 'cache'] as const)('%s', (profile) => {
+describe.each(['async', 'cache'] as const)('%s', (profile) => {
   it('fails over without any agent, and the agents later adopt the new master', () =>
     survives(profile, (topology) => {
       for (const ordinal of [0, 1, 2]) topology.starveAgent(ordinal, 40_000);
@@ -232,8 +232,8 @@ describe.each(['default', 'cache'] as const)('%s', (profile) => {
     }));
 });
 
-it('default does not promote a former master that has not synced since its demotion while a newer server restarts', () =>
-  survives('default', (topology) => {
+it('async does not promote a former master that has not synced since its demotion while a newer server restarts', () =>
+  survives('async', (topology) => {
     topology.cutFromOthers(0, 8000);
     topology.run(7900);
     const master = topology.world.newestMaster()?.host ?? 0;
@@ -255,7 +255,7 @@ it.each([
 });
 
 it('the head of an import becomes the master although its agent is slow during the promotion', () => {
-  const topology = new SimulatedTopology(1, { profile: 'default', receives: true }, QUICK_SYNCS);
+  const topology = new SimulatedTopology(1, { profile: 'async', receives: true }, QUICK_SYNCS);
   while (topology.pod(1).volume.incarnation?.phase !== 'active' && topology.now < 60_000) topology.run(1);
   topology.starveAgent(0, 1200);
   topology.becomesHealthy();
@@ -316,7 +316,7 @@ it('does not take the promise of a new master, whose later reports are delayed, 
     expect([topology.master?.ordinal, topology.logged('server-exited')]).toEqual([1, 0]);
   }));
 
-it.each(['default', 'cache'] as const)(
+it.each(['async', 'cache'] as const)(
   '%s: a replaced master steps down instead of pointing the Sentinels back to itself',
   (profile) => {
     for (const seed of SEEDS) {

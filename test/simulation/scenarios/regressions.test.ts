@@ -56,7 +56,7 @@ describe('a replica', () => {
   });
 
   // A replica that reaches no other member cannot know whether it is isolated or the last survivor.
-  it.each(['strict', 'default'] as const)(
+  it.each(['strict', 'async'] as const)(
     'that was isolated is not promoted instead of the replica that stayed connected (%s)',
     (profile) => {
       for (const seed of SEEDS.slice(0, 8)) {
@@ -131,7 +131,7 @@ describe('a master', () => {
 
 describe('a client that can reach both sides of a partition', () => {
   // Without the fix, the client stays on a master that rejects its writes until the partition heals.
-  it.each(['strict', 'default'] as const)('moves to the master on the majority side within 10 s (%s)', (profile) => {
+  it.each(['strict', 'async'] as const)('moves to the master on the majority side within 10 s (%s)', (profile) => {
     for (const seed of SEEDS.slice(0, 8)) {
       const topology = SimulatedTopology.healthy(seed, { profile }, { writers: 2, waitShare: 0 });
       const others = [topology.server(1), topology.server(2)];
@@ -149,7 +149,7 @@ describe('a client that can reach both sides of a partition', () => {
 describe('a Sentinel', () => {
   it('that lost its state does not adopt the old master with the new epoch from a Sentinel that is running a failover', () => {
     for (const seed of SEEDS) {
-      const topology = SimulatedTopology.healthy(seed, { profile: 'default' });
+      const topology = SimulatedTopology.healthy(seed, { profile: 'async' });
       for (const ordinal of [1, 2]) topology.pod(ordinal).killAgent();
       topology.killPod(0, 500);
       topology.pod(0).loseVolume();
@@ -180,7 +180,7 @@ describe('a Sentinel', () => {
   });
 });
 
-describe.each(['strict', 'default', 'cache'] as const)(
+describe.each(['strict', 'async', 'cache'] as const)(
   'Sentinels that report two masters in one epoch (%s)',
   (profile) => {
     it.each<[string, readonly number[], readonly number[]]>([

@@ -9,7 +9,7 @@ const STEP_AFTER_MS = [0, 27_000, 31_000, 35_000, 39_000, 62_000];
 
 /** Gives every Sentinel three reasons to restart, and returns the highest number of Sentinels that were down at once. */
 function mostSentinelsDown(servers: number, stepAfterMs: number, differences: Differences = {}): number {
-  const options = { profile: 'default', servers } as const;
+  const options = { profile: 'async', servers } as const;
   const engine = { keepsVotes: true };
   const topology = SimulatedTopology.healthy(
     stepAfterMs + 1,

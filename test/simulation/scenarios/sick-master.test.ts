@@ -5,7 +5,7 @@ import type { Setting } from '../../../simulator/model/setting.js';
 import { isLong } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
-const PROFILES = ['default', 'strict', 'durable'] as const;
+const PROFILES = ['async', 'strict', 'durable'] as const;
 type Profile = (typeof PROFILES)[number];
 
 const SEEDS = isLong ? [1, 2, 3, 4, 5] : [1];

@@ -112,7 +112,7 @@ describe('the fault catalogue', () => {
     expect(new Set(names).size).toBe(names.length);
   });
 
-  it.each(['strict', 'default', 'cache'] as const)(
+  it.each(['strict', 'async', 'cache'] as const)(
     'guarantees in the %s profile that confirmed writes survive',
     (profile) => {
       const facts = factsOf(topologyOf(profile, 'valkey'), profile);
@@ -147,7 +147,7 @@ describe('the fault catalogue', () => {
 
 describe('a sabotage', () => {
   it.each([NO_POSITIONS, NO_SWITCHOVER])('disables $name in the manifest', async (sabotage) => {
-    const manifest = topologyOf('default', 'redis');
+    const manifest = topologyOf('async', 'redis');
     const before = JSON.stringify(manifest.objects);
     expect(JSON.stringify((await sabotaged(manifest, sabotage)).objects)).not.toBe(before);
     expect(JSON.stringify(manifest.objects)).toBe(before);
@@ -156,7 +156,7 @@ describe('a sabotage', () => {
   it("fails if the agent's source lacks the text to replace", async () => {
     const changed = { ...NO_POSITIONS, to: { source: 'engine/decide/start.ts', from: 'no such line', to: '' } };
     const refusal = /the comparison of positions cannot be switched off/;
-    await expect(sabotaged(topologyOf('default', 'redis'), changed)).rejects.toThrow(refusal);
+    await expect(sabotaged(topologyOf('async', 'redis'), changed)).rejects.toThrow(refusal);
   });
 });
 

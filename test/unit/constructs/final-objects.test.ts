@@ -48,7 +48,7 @@ function resolved(from: string | RegExp, to: string): PlainObject[] {
 }
 
 describe('synthesis refuses', () => {
-  test.each([Profile.DEFAULT, Profile.DURABLE])('a podTemplate that replaces the init containers (%#)', (profile) => {
+  test.each([Profile.ASYNC, Profile.DURABLE])('a podTemplate that replaces the init containers (%#)', (profile) => {
     expect(() => synth({ profile, podTemplate: (spec) => ({ ...spec, initContainers: [OWN] }) })).toThrow(
       /initContainers no longer has agent.*sentinel.*\[\.\.\.\(spec\.initContainers \?\? \[\]\), yours\]/,
     );

@@ -231,7 +231,7 @@ describe('persistence', () => {
 describe('profiles', () => {
   test.each([
     {
-      profile: Profile.DEFAULT,
+      profile: Profile.ASYNC,
       told: {
         DOWN_AFTER_MS: '3000',
         MIN_REPLICAS: '1',

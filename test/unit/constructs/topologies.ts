@@ -42,7 +42,7 @@ export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'migrateTo' | 'restor
   stopped: false,
   memory: Size.gibibytes(8),
   dataSize: Size.gibibytes(1),
-  profile: Profile.DEFAULT,
+  profile: Profile.ASYNC,
   auth: Auth.fromSecret('vault-password', { key: 'redis', sentinels: SentinelAuth.fromSecret('sentinel-password') }),
   tls: Tls.certManager({
     issuer: { name: 'ca', kind: 'ClusterIssuer' },

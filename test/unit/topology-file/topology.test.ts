@@ -37,7 +37,7 @@ quorum: 2
 stopped: false
 memory: 2Gi
 dataSize: 100Mi
-profile: default
+profile: async
 auth: { secret: { name: a, key: b }, sentinels: { secret: { name: c } } }
 allowInsecureAuth: true
 persistence:
@@ -120,7 +120,7 @@ annotations: { contact: shop@example.com }
     stopped: false,
     memory: Size.gibibytes(2),
     dataSize: Size.mebibytes(100),
-    profile: Profile.DEFAULT,
+    profile: Profile.ASYNC,
     auth: Auth.fromSecret('a', { key: 'b', sentinels: SentinelAuth.fromSecret('c') }),
     tls: Tls.fromSecret('d', { clients: 'optional', transition: 'prefer', keys: { ca: 'e' } }),
     allowInsecureAuth: true,

@@ -632,7 +632,7 @@ export const WRONG: readonly Wrong[] = [
     topology: `profile: strict\npersistence: { snapshots: {} }`,
     by: 'rules',
     message:
-      "2:14: 'persistence' must have an append-only file in the strict profile. Add 'appendOnly: {}', or choose the default profile. With snapshots only, writes since the last snapshot could be lost.",
+      "2:14: 'persistence' must have an append-only file in the strict profile. Add 'appendOnly: {}', or choose the async profile. With snapshots only, writes since the last snapshot could be lost.",
   },
   {
     topology: 'pod: { tolerations: [{ operator: Equal }] }',

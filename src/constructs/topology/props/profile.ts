@@ -5,11 +5,11 @@ import { Profile } from '../../server/profile.js';
 /** The prop that selects a profile. */
 export interface ProfileProps {
   /**
-   * A preset that trades consistency against speed and availability: `default`, `strict`, `durable` (safest) or `cache`
-   * (fastest). Other settings override the preset's values.
-   * @default Profile.DEFAULT
+   * A preset that trades consistency against speed and availability. `durable` loses no acknowledged write. `async` and
+   * `strict` reply before a replica has the write. `cache` is for data that can be recomputed.
+   * @default Profile.DURABLE
    * @example
-   * Profile.STRICT
+   * Profile.CACHE
    */
   readonly profile?: Profile;
 }
@@ -17,9 +17,9 @@ export interface ProfileProps {
 export type ProfileSettings = Required<ProfileProps>;
 
 export const profileKeys: EntriesOf<ProfileProps> = {
-  profile: named({ default: Profile.DEFAULT, strict: Profile.STRICT, durable: Profile.DURABLE, cache: Profile.CACHE }),
+  profile: named({ durable: Profile.DURABLE, async: Profile.ASYNC, strict: Profile.STRICT, cache: Profile.CACHE }),
 };
 
 export function resolveProfile({ profile }: ProfileProps): ProfileSettings {
-  return { profile: profile ?? Profile.DEFAULT };
+  return { profile: profile ?? Profile.DURABLE };
 }

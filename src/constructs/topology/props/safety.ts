@@ -24,7 +24,7 @@ export interface WriteSafetyOptions {
   /**
    * A replica counts as in sync if it lacks no write that is older than this, in whole seconds. If too few replicas
    * reply within this time, the master refuses writes.
-   * @default Duration.seconds(3) - `2s` with the strict profile or the durable profile
+   * @default Duration.seconds(2) - `3s` with the async profile
    */
   readonly maxLag?: Duration;
   /**
@@ -69,8 +69,8 @@ export function resolveSafety(
     writeSafety.minReplicasToWrite ?? Math.max(profile.values.minReplicasToWrite, strictMinimum);
   const flowControl = writeSafety.flowControl ?? profile.values.flowControl;
   if (minReplicasToWrite === 0) return { minReplicasToWrite, maxLag: Duration.seconds(0), flowControl: false };
-  // The cache profile has no maxLag, so the default profile's value applies if the user requires replicas.
-  const lagProfile = profile.values.minReplicasToWrite > 0 ? profile : Profile.DEFAULT;
+  // The cache profile has no maxLag, so the async profile's value applies if the user requires replicas.
+  const lagProfile = profile.values.minReplicasToWrite > 0 ? profile : Profile.ASYNC;
   return { minReplicasToWrite, maxLag: writeSafety.maxLag ?? lagProfile.values.maxLag, flowControl };
 }
 
@@ -134,36 +134,36 @@ export function* strictRules(
   if (settings.hasSeparateSentinels) {
     yield {
       path: ['sentinels'],
-      message: `'sentinels' must run with the servers in the ${name} profile. Remove 'sentinels', or choose the default or cache profile. A failover needs a majority of both the servers and the Sentinels.`,
+      message: `'sentinels' must run with the servers in the ${name} profile. Remove 'sentinels', or choose the async or cache profile. A failover needs a majority of both the servers and the Sentinels.`,
     };
   }
   if (!settings.storage) {
     yield {
       path: ['persistence'],
-      message: `'persistence' must not be 'none' in the ${name} profile. Remove it, or choose the default or cache profile. Without persistence, a power failure would lose confirmed writes.`,
+      message: `'persistence' must not be 'none' in the ${name} profile. Remove it, or choose the async or cache profile. Without persistence, a power failure would lose confirmed writes.`,
     };
   } else if (settings.fsync === 'none') {
     yield {
       path: ['persistence', 'appendOnly'],
-      message: `'persistence' must have an append-only file in the ${name} profile. Add 'appendOnly: {}', or choose the default profile. With snapshots only, writes since the last snapshot could be lost.`,
+      message: `'persistence' must have an append-only file in the ${name} profile. Add 'appendOnly: {}', or choose the async profile. With snapshots only, writes since the last snapshot could be lost.`,
     };
   } else if (settings.fsync !== 'always') {
     yield {
       path: ['persistence', 'appendOnly', 'fsync'],
-      message: `'fsync' must be 'always' in the ${name} profile, got '${settings.fsync}'. Remove it, or choose the default profile. Otherwise, a power failure would lose the last second of confirmed writes.`,
+      message: `'fsync' must be 'always' in the ${name} profile, got '${settings.fsync}'. Remove it, or choose the async profile. Otherwise, a power failure would lose the last second of confirmed writes.`,
     };
   }
   if (/yes|true/i.test(String(settings.redisConfig['no-appendfsync-on-rewrite']))) {
     yield {
       path: ['redisConfig', 'no-appendfsync-on-rewrite'],
-      message: `'redisConfig' must not enable 'no-appendfsync-on-rewrite' in the ${name} profile. Remove it, or choose the default profile. Otherwise, a power failure during a rewrite would lose confirmed writes.`,
+      message: `'redisConfig' must not enable 'no-appendfsync-on-rewrite' in the ${name} profile. Remove it, or choose the async profile. Otherwise, a power failure during a rewrite would lose confirmed writes.`,
     };
   }
   const needed = majorityOfReplicas(servers);
   if (replicas < needed) {
     yield {
       path: ['writeSafety', 'minReplicasToWrite'],
-      message: `'minReplicasToWrite' must be at least ${needed} with ${servers} servers in the ${name} profile, got ${replicas}. Use ${needed}, or choose the default or cache profile. Otherwise, a master on the minority side of a partition accepts writes that are later lost.`,
+      message: `'minReplicasToWrite' must be at least ${needed} with ${servers} servers in the ${name} profile, got ${replicas}. Use ${needed}, or choose the async or cache profile. Otherwise, a master on the minority side of a partition accepts writes that are later lost.`,
     };
   } else if (milliseconds(maxLag) + 1000 > milliseconds(downAfter)) {
     yield {

@@ -47,7 +47,7 @@ export function playModel(
 }
 
 function settingOf(seed: number, { servers, sentinels }: Scenario): Setting {
-  const setting = drawSetting(seed, { profile: 'default', severity: 'few' });
+  const setting = drawSetting(seed, { profile: 'async', severity: 'few' });
   const { maxLag, ...periods } = TIMES;
   return {
     ...setting,

@@ -197,7 +197,7 @@ export const CASES: readonly Case[] = [
   [
     'a longer lag',
     STRICT,
-    'profile: default',
+    'profile: async',
     'guarantees',
     'change',
     /isolates the master loses up to 5 s of writes \(before: up to 4 s of writes\)/,

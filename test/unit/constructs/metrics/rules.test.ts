@@ -124,7 +124,7 @@ describe('alerts are omitted', () => {
       { ...MONITORED, backup: { schedule: '@daily', to: 's3:bucket', continuous: true, restoreTest: 'never' } },
       ['RestoreTestTooOld'],
     ],
-    ['for the fence in the default profile', { ...RULES, profile: MONITORED.profile }, RULES, ['Fenced']],
+    ['for the fence in the async profile', { ...RULES, profile: MONITORED.profile }, RULES, ['Fenced']],
     [
       'for volumes without persistence',
       RULES,

@@ -5,7 +5,7 @@ import { CATALOGUE as ON_CLUSTER } from '../../../e2e/faults/catalogue.js';
 import { CONFIRMED, shape, UNCONFIRMED } from './support.js';
 
 const strict = shape('profile: strict');
-const byDefault = shape('profile: default');
+const byDefault = shape('profile: async');
 const cache = shape('profile: cache');
 
 const seeds = (of: typeof strict, fault: string, load = UNCONFIRMED): FaultResult[] =>
@@ -39,7 +39,7 @@ it.each(CATALOGUE.map(({ name }) => name))(
 describe('a master that is isolated together with a client', () => {
   const fault = 'node of the master isolated';
 
-  it('in default loses the writes that it accepts until maxLag expires', () => {
+  it('in async loses the writes that it accepts until maxLag expires', () => {
     for (const { lost } of seeds(byDefault, fault)) {
       expect(lost).toBeGreaterThan(50);
       expect(lost).toBeLessThan(300);
@@ -68,7 +68,7 @@ describe('the loss of a zone', () => {
   });
 
   it('causes a long outage with two zones, because the majority is lost', () => {
-    const two = shape('profile: default', { zones: 2 });
+    const two = shape('profile: async', { zones: 2 });
     for (const { gap } of seeds(two, 'zone of the master lost')) expect(gap).toBeGreaterThan(20_000);
   });
 });

@@ -77,7 +77,7 @@ describe('the view', () => {
 
   it('has a ledger that counts the lost writes', () => {
     const { scenario } = new InteractiveSession({
-      ...(STORIES.find(({ name }) => name === 'default') as (typeof STORIES)[0]).urlState,
+      ...(STORIES.find(({ name }) => name === 'async') as (typeof STORIES)[0]).urlState,
       time: 45_000,
     });
     const { acknowledged, losses, gap } = ledgerOf(scenario, 9000);
@@ -94,8 +94,8 @@ describe('the stories', () => {
     return ledgerOf(new InteractiveSession({ ...story.urlState, time: 45_000 }).scenario, 9000);
   };
 
-  it('are accurate: a partition loses fewer writes in strict than in default, and a switchover loses none', () => {
-    const [strict, byDefault, switchover] = ['strict', 'default', 'switchover'].map(
+  it('are accurate: a partition loses fewer writes in strict than in async, and a switchover loses none', () => {
+    const [strict, byDefault, switchover] = ['strict', 'async', 'switchover'].map(
       (name) => lossOf(name).losses?.acknowledged,
     );
     expect(strict).toBeLessThan(byDefault as number);

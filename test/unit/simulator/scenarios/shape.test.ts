@@ -5,7 +5,7 @@ import { describeShape } from '../../../../simulator/scenarios/shape.js';
 import { shape } from './support.js';
 
 describe('the simulated settings of a topology', () => {
-  it.each(['strict', 'durable', 'default', 'cache'] as const)(
+  it.each(['strict', 'durable', 'async', 'cache'] as const)(
     'match the profile %s as it was tested on the cluster',
     (profile) => {
       expect(shape(`profile: ${profile}`)).toMatchObject({ profile, ...MEASURED_TOPOLOGIES[profile] });

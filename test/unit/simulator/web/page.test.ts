@@ -94,7 +94,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
     );
   });
 
-  it('plays a story, and the ledger shows the writes that default loses in a partition', { tags: 'long' }, async () => {
+  it('plays a story, and the ledger shows the writes that async loses in a partition', { tags: 'long' }, async () => {
     const { page } = await open(formatUrlState({ ...(STORIES[1] as (typeof STORIES)[0]).urlState, time: 45_000 }));
     const value = (name: string) =>
       page

@@ -41,7 +41,7 @@ export function epochOnVolume({ data, server }: ObservedState): number {
  * | An operator ran `recover --admit` | Write a record from the reports that have arrived |
  * | `strict` and `durable`: another agent has not reported | Wait |
  * | Other profiles: no majority of the Sentinels replies | Wait |
- * | `default`: another agent has not reported, and all reporting volumes are empty | Wait |
+ * | `async`: another agent has not reported, and all reporting volumes are empty | Wait |
  * | Other profiles: another agent has not reported, and none reports a master | Wait up to 2 s |
  * | Otherwise | Write a record with the highest epochs that were reported |
  */
@@ -92,7 +92,7 @@ export function decideRecovery(observed: ObservedState, nextNumber: () => number
 }
 
 /**
- * Returns the record for a master that the Sentinels have promoted without the agents, as they may in `default` and
+ * Returns the record for a master that the Sentinels have promoted without the agents, as they may in `async` and
  * `cache`. The result's `memory` is undefined if there is no such master.
  */
 export function adoptSentinelFailover(observed: ObservedState, member: Member): Step<EpochRecord | undefined> {

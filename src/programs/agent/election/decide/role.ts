@@ -34,7 +34,7 @@ export interface RoleMemory {
  * | The server is not running, or is loading | Wait |
  * | The agent has ordered this role, and INFO shows it | None |
  * | The server is master and must be sealed, but its writes are not paused yet | Wait |
- * | `default` or `cache`: a Sentinel may have changed the role | Wait until the Sentinels report no newer epoch and no failover |
+ * | `async` or `cache`: a Sentinel may have changed the role | Wait until the Sentinels report no newer epoch and no failover |
  * | The server must follow a master that is not promoted yet | Wait |
  * | Otherwise | Order the role |
  *

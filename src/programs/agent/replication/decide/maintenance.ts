@@ -74,7 +74,7 @@ export interface MaintenanceState {
  * |---|---|
  * | The server has become master | Set its priority to 0, so that it is not promotable after a demotion until it is in sync |
  * | The server is a writable master with persistence and enough replicas | Write a position mark when the epoch or the data changes, when a server has synced or rewritten its AOF, and at least every 10 s |
- * | `default`: the master reports that this replica is far behind another server | Set its priority to 0 |
+ * | `async`: the master reports that this replica is far behind another server | Set its priority to 0 |
  * | The server is a replica in sync | Set its priority to 100 |
  * | The server is a replica with persistence, and is loading a full sync or resuming from a snapshot | Record on the volume that the data file is outdated |
  * | The server is master or in sync, and its data is on disk | Record on the volume that the data file is complete |

@@ -64,7 +64,7 @@ export interface SentinelPromotionMemory {
 }
 
 /**
- * Announces the local server after a Sentinel has promoted it, as a Sentinel may in `default` and `cache`. That Sentinel
+ * Announces the local server after a Sentinel has promoted it, as a Sentinel may in `async` and `cache`. That Sentinel
  * would make the same announcement up to a second later, at its next INFO poll.
  */
 export function announceSentinelPromotion(

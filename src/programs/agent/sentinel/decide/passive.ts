@@ -1,5 +1,5 @@
 // Starting the Sentinels takes about half of a promotion, so they start when a cutover is prepared, before writes are
-// paused. They then monitor the head, which is a replica. A Sentinel considers such a master down, and in `default` and
+// paused. They then monitor the head, which is a replica. A Sentinel considers such a master down, and in `async` and
 // `cache` it would promote another server. Its down-after therefore never expires until the head has been promoted.
 import type { MasterView, ObservedState, PodConfig } from '../../state/observed-state.js';
 import { freshView, majority, REPLY_MAX_AGE_MS, reportedMaster } from '../../state/views.js';

@@ -37,7 +37,7 @@ export interface VoteRequest {
  *
  * | Condition | Result |
  * |---|---|
- * | `default` or `cache`: a Sentinel has been elected for a failover | Failed: that failover continues |
+ * | `async` or `cache`: a Sentinel has been elected for a failover | Failed: that failover continues |
  * | No majority of the Sentinels replies within 2 s | Failed |
  * | A majority voted for this agent | Won |
  * | A majority can no longer vote for this agent | Outvoted |

@@ -32,8 +32,8 @@ const STUCK_LINK_MS = 3000;
  * |---|---|
  * | The Sentinel has saved a master | Start with the saved master and epochs |
  * | No other Sentinel replies, and some reject the password or a certificate | Wait |
- * | `default` or `cache`: another Sentinel considers the master down or runs a failover | Wait as long as an election can last, because this Sentinel may have forgotten a vote. Then adopt the newest configuration |
- * | `default` or `cache`: another Sentinel is silent | Wait for its reply, at most as long as an election can last |
+ * | `async` or `cache`: another Sentinel considers the master down or runs a failover | Wait as long as an election can last, because this Sentinel may have forgotten a vote. Then adopt the newest configuration |
+ * | `async` or `cache`: another Sentinel is silent | Wait for its reply, at most as long as an election can last |
  * | Other Sentinels reply | Adopt the newest configuration and start |
  * | No other Sentinel is running | Start with server 0 as master, in epoch 0 |
  *

@@ -17,8 +17,7 @@ export const WRITE_SAFETY: readonly Refusal[] = [
     fault: 'two servers under a profile that waits for a replica',
     props: { servers: 2, sentinels: separate(3) },
     path: ['servers'],
-    message:
-      /got 1 from the default profile\. Use at least 3 servers, or set 'writeSafety: \{ minReplicasToWrite: 0 \}'/,
+    message: /got 1 from the async profile\. Use at least 3 servers, or set 'writeSafety: \{ minReplicasToWrite: 0 \}'/,
   },
   {
     fault: 'a negative number of replicas',
@@ -26,7 +25,7 @@ export const WRITE_SAFETY: readonly Refusal[] = [
     path: ['writeSafety', 'minReplicasToWrite'],
     message: /got -1/,
   },
-  ...[Profile.STRICT, Profile.DEFAULT, Profile.CACHE].map((profile) => ({
+  ...[Profile.STRICT, Profile.ASYNC, Profile.CACHE].map((profile) => ({
     fault: `detectNodeLoss in the ${profile.values.name} profile`,
     props: { profile, failover: { detectNodeLoss: true } },
     path: ['failover', 'detectNodeLoss'],
