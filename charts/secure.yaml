@@ -20,7 +20,6 @@ auth:
   users:
     - name: shop
       keys: ["shop:*"]
-      channels: ["shop:*"]
 
 persistence:
   size: 8Gi

@@ -199,6 +199,7 @@ export interface ApplicationUser {
   readonly name: string;
   /**
    * The key patterns that the user may read and write, such as `shop:*`. The prefix `%R~` makes a pattern read-only.
+   * Required if there are several users.
    * Applications must not write the key `redis-sentinel:agent:mark`, which controls failovers. The pattern `*`
    * therefore gives no write access to that key, and validation rejects any other writable pattern that matches it.
    * @default ['*']
@@ -208,12 +209,13 @@ export interface ApplicationUser {
    * The Pub/Sub channel patterns that the user may access. Applications must not publish on the channels that Sentinels
    * and agents use. The pattern `*` therefore does not allow publishing on those channels, and validation rejects any
    * other pattern that matches one of them.
-   * @default ['*']
+   * @default - the patterns in `keys` that allow both reading and writing
    */
   readonly channels?: readonly string[];
   /**
    * ACL rules for commands and categories, applied in order. Commands that no rule allows are denied. Clients need INFO
-   * and ROLE to check a server's role.
+   * and ROLE to check a server's role. If `keys` or `channels` restricts the user, commands that ignore those patterns
+   * (such as SCAN, FLUSHDB and PUBSUB) are denied unless a rule names them, as in `+scan`.
    * @default ['+@all', '-@admin', '-@dangerous', '-function', '-script|debug', '+info', '+role']
    */
   readonly commands?: readonly string[];

@@ -50,6 +50,17 @@ export function keyRules(pattern: string): string[] {
   return access === 'RW' ? ['%R~*', ...writable] : writable;
 }
 
+/** Returns the channel pattern that a key pattern implies. Only read and write access implies one. */
+export function channelOf(keyPattern: string): string | undefined {
+  const { access, glob } = parseKeyPattern(keyPattern);
+  return access === 'RW' ? glob : undefined;
+}
+
+/** Whether one of these key patterns gives this access to all keys. */
+export function coversAllKeys(keyPatterns: readonly string[], wanted: 'R' | 'W'): boolean {
+  return keyPatterns.map(parseKeyPattern).some(({ access, glob }) => glob === '*' && access.includes(wanted));
+}
+
 /**
  * Whether a key pattern lets the user write `MARK_KEY`, the key in which agents record the replication position. The
  * result is false for `*`, because `keyRules()` excludes that key from `*`.

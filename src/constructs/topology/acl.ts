@@ -1,7 +1,14 @@
 import { CONFIRM_CHANNEL, MARK_KEY, RESERVED_PREFIX } from '../../contract/agent-keys.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
 import { type ApplicationUser, type DefaultUser, VERIFICATION_USER } from '../auth/auth.js';
-import { allowsPublish, HELLO_CHANNEL, keyRules, publishExceptControlChannels } from '../auth/control-names.js';
+import {
+  allowsPublish,
+  channelOf,
+  coversAllKeys,
+  HELLO_CHANNEL,
+  keyRules,
+  publishExceptControlChannels,
+} from '../auth/control-names.js';
 import type { Drill } from '../verification/verification-options.js';
 
 /** The settings that determine the ACL users and their permissions. */
@@ -179,14 +186,22 @@ function defaultUser({ defaultUser: choice }: AclProps): string[] {
 
 function applicationPermissions({
   keys = ['*'],
-  channels = ['*'],
+  channels = keys.flatMap((pattern) => channelOf(pattern) ?? []),
   commands: chosen = DEFAULT_COMMANDS,
 }: ApplicationUser): string[] {
+  // These commands ignore the user's patterns. Older engines check only the first STORE key of GEORADIUS.
+  const unconfined = [
+    ...(coversAllKeys(keys, 'R') ? [] : ['scan', 'randomkey', 'keys', 'client|tracking']),
+    ...(coversAllKeys(keys, 'W') ? [] : ['flushdb', 'flushall', 'swapdb', 'georadius', 'georadiusbymember']),
+    ...(channels.includes('*') ? [] : ['pubsub']),
+  ];
+  const isRequested = (name: string) => chosen.some((rule) => rule === `+${name}` || rule.startsWith(`+${name}|`));
   return [
     ...keys.flatMap(keyRules),
     ...channels.map((pattern) => `&${pattern}`),
     '-@all',
     ...chosen,
+    ...unconfined.filter((name) => !isRequested(name)).map((name) => `-${name}`),
     // Any other pattern that matches a control channel is a validation error.
     ...(channels.includes('*') && allowsPublish(chosen) ? publishExceptControlChannels() : []),
   ];

@@ -17,7 +17,7 @@ const SIMILAR = [
 const DENIED = /NOPERM|can't publish|no permissions/i;
 
 describe.each(INSTALLED)('a listed user on $kind', (engine) => {
-  const users = [{ name: 'shop' }, { name: 'reader', commands: ['+@all', '-@pubsub'] }];
+  const users = [{ name: 'shop' }, { name: 'reader', keys: ['*'], commands: ['+@all', '-@pubsub'] }];
   const acl = serverUsers({ users, defaultUser: 'open', engine: engine.kind });
   const config = acl.replace(/^user (default|shop|reader) /gm, '$&on nopass ');
   const as = (user: string) => ['--user', user, '--pass', 'any', '--no-auth-warning'];
@@ -71,5 +71,36 @@ describe.each(INSTALLED)('a listed user on $kind', (engine) => {
       expect(ask(...as('shop'), 'FUNCTION', 'LOAD', 'REPLACE', library(2))).toMatch(DENIED);
       expect(ask(...as('shop'), 'FUNCTION', 'DELETE', 'lib')).toMatch(DENIED);
       expect(ask(...as('shop'), 'FCALL', 'f', '0')).toBe('1');
+    }));
+});
+
+describe.each(INSTALLED)('users with their own keys on $kind', (engine) => {
+  const users = [
+    { name: 'shop', keys: ['shop:*', '%R~blog:public:*'] },
+    { name: 'blog', keys: ['blog:*'], commands: ['+@all', '-@admin'] },
+    { name: 'crawler', keys: ['crawler:*'], commands: ['+@read', '+scan', '+pubsub|channels'], channels: ['*'] },
+  ];
+  const acl = serverUsers({ users, defaultUser: 'open', engine: engine.kind });
+  const config = acl.replace(/^user (default|shop|blog|crawler) /gm, '$&on nopass ');
+
+  it("can neither list nor change each other's keys and channels, unless they name the command", () =>
+    withServer(engine, config, async ({ ask }) => {
+      const as = (user: string, command: string) =>
+        ask('--user', user, '--pass', 'any', '--no-auth-warning', ...command.split(' '));
+      expect(as('crawler', 'SCAN 0')).toBe('0');
+      expect(as('crawler', 'PUBSUB CHANNELS')).toBe('');
+      for (const user of ['shop', 'blog']) {
+        expect(as(user, `GEOADD ${user}:places 5 45 a`)).toBe('1');
+        expect(as(user, `PUBLISH ${user}:news x`)).toBe('0');
+        const commands = [
+          ...['SCAN 0', 'RANDOMKEY', 'KEYS *', 'CLIENT TRACKING ON BCAST', 'FLUSHDB', 'FLUSHALL', 'SWAPDB 0 1'],
+          ...['PUBSUB CHANNELS', 'PUBLISH crawler:news x', 'SPUBLISH crawler:news x'],
+          `GEORADIUS ${user}:places 5 45 9 km STORE ${user}:near STORE crawler:near`,
+        ];
+        for (const command of commands) expect(as(user, command), `${user}: ${command}`).toMatch(DENIED);
+        expect(ask('ACL', 'DRYRUN', user, 'PSUBSCRIBE', '*')).toMatch(DENIED);
+      }
+      // Read access to keys does not include their channels, on which a user could also publish.
+      expect(as('shop', 'PUBLISH blog:public:news x')).toMatch(DENIED);
     }));
 });

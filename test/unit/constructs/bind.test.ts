@@ -240,7 +240,7 @@ describe('bind', () => {
 });
 
 describe('during a staged change, a bound workload', () => {
-  const users = [{ name: 'shop' }, { name: 'blog' }];
+  const users = ['shop', 'blog'].map((name) => ({ name, keys: [`${name}:*`] }));
 
   test('gets its user one stage after the servers', () => {
     const inStage = (defaultUser: 'used' | 'open') =>

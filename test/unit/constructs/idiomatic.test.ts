@@ -45,7 +45,12 @@ describe('the default name', () => {
 });
 
 test('a validation error gives the path of a nested prop, unless the message has it', () => {
-  const auth = Auth.generated({ users: [{ name: 'shop' }, { name: 'mail', keys: ['~mail:*'] }] });
+  const auth = Auth.generated({
+    users: [
+      { name: 'shop', keys: ['shop:*'] },
+      { name: 'mail', keys: ['~mail:*'] },
+    ],
+  });
   const create = () => new RedisSentinel(chartOf(), 'Cache', { auth, servers: 4 });
   expect(create).toThrow("\n  - auth.users.1.keys.0: 'keys' must");
   expect(create).toThrow("\n  - 'servers' must");

@@ -7,7 +7,7 @@ import { type PlainObject, synth } from './synth.js';
 
 const USERS = [
   { name: 'shop', keys: ['shop:*'], channels: ['shop:*'] },
-  { name: 'report', secret: { name: 'report-redis' } },
+  { name: 'report', keys: ['*'], secret: { name: 'report-redis' } },
 ];
 const withUsers = (props: RedisSentinelProps = {}) =>
   synth({ auth: Auth.fromSecret(undefined, { users: USERS }), metrics: { exporter: true }, ...props });
@@ -36,7 +36,11 @@ describe('ACL permissions', () => {
   it('of applications are as configured, and exclude dangerous commands by default', () => {
     const { shop, report } = rights(withUsers().config, 'users.acl');
     const defaults = ['-@all', '+@all', '-@admin', '-@dangerous', '-function', '-script|debug', '+info', '+role'];
-    expect(shop).toEqual(['~shop:*', '&shop:*', ...defaults]);
+    const unconfined =
+      '-scan -randomkey -keys -client|tracking -flushdb -flushall -swapdb -georadius -georadiusbymember -pubsub'.split(
+        ' ',
+      );
+    expect(shop).toEqual(['~shop:*', '&shop:*', ...defaults, ...unconfined]);
     expect(report?.slice(0, 2)).toEqual(['%R~*', '~[^r]*']);
     expect(report?.join(' ')).toContain(` &* ${defaults.join(' ')} -publish (+publish `);
     const granted = { keys: ['%R~a:*', 'b'], channels: [], commands: ['+get', '+config|get'] };
@@ -44,7 +48,7 @@ describe('ACL permissions', () => {
       synth({ auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...granted }] }) }).config,
       'users.acl',
     );
-    expect(odd).toEqual(['%R~a:*', '~b', '-@all', '+get', '+config|get']);
+    expect(odd).toEqual(['%R~a:*', '~b', '-@all', '+get', '+config|get', ...unconfined]);
   });
 
   it('of the verification user cover only its drill', () => {

@@ -1,6 +1,6 @@
 import { MARK_KEY } from '../../../contract/agent-keys.js';
 import { type ApplicationUser, type Auth, type AuthOptions, DEFAULT_USERS, RESERVED_USERS } from '../../auth/auth.js';
-import { allowsWritingMark, controlChannelMatching } from '../../auth/control-names.js';
+import { allowsWritingMark, channelOf, controlChannelMatching } from '../../auth/control-names.js';
 import { listedUsers, secretsOf } from '../../auth/password.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { nearest } from '../../schema/nearest.js';
@@ -84,7 +84,16 @@ export function* userRules(auth: Auth, topology: string): Generator<Violation> {
         "'property' must be set if there are 'users'. Set it to the field with the topology's password, such as 'property: password'. The same entry of the secret store must also have a password field for each user. That field's name is the user's Secret key (by default, the user's name).",
     };
   }
-  for (const [index, user] of users.entries()) yield* singleUserRules(user, ['auth', 'users', index]);
+  for (const [index, user] of users.entries()) {
+    const path = ['auth', 'users', index];
+    yield* singleUserRules(user, path);
+    if (users.length > 1 && user.keys === undefined) {
+      yield {
+        path,
+        message: `The user '${user.name}' needs 'keys', because there are several users. Set its prefix, such as keys: ["${user.name}:*"], or ["*"] to let it read and delete the other users' keys.`,
+      };
+    }
+  }
   yield* uniquenessRules(auth, users, topology);
 }
 
@@ -111,8 +120,23 @@ function* singleUserRules(user: ApplicationUser, path: Violation['path']): Gener
   for (const [prop, patterns] of [['keys', keys] as const, ['channels', channels] as const]) {
     for (const [index, pattern] of patterns.entries()) yield* patternRules(prop, pattern, [...path, prop, index]);
   }
+  if (user.channels === undefined) yield* impliedChannelRules(keys, [...path, 'keys']);
   for (const [index, rule] of commands.entries()) yield* commandRules(rule, [...path, 'commands', index]);
   if (secret) yield* secretRules({ name: secret.name, key: secret.key ?? 'password' }, [...path, 'secret']);
+}
+
+/** Validates the key patterns of a user without `channels`, which are also its channel patterns. */
+function* impliedChannelRules(keys: readonly string[], path: Violation['path']): Generator<Violation> {
+  for (const [index, pattern] of keys.entries()) {
+    const glob = channelOf(pattern);
+    if (glob === undefined || glob === '*' || allowsWritingMark(pattern)) continue;
+    const channel = controlChannelMatching(glob);
+    if (channel === undefined) continue;
+    yield {
+      path: [...path, index],
+      message: `The key pattern '${pattern}' matches the channel ${channel}, which controls failovers. Set 'channels', which defaults to 'keys'.`,
+    };
+  }
 }
 
 /** Validates a key or channel pattern. The pattern becomes one word of an ACL rule. */

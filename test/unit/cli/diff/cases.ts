@@ -81,7 +81,7 @@ export const CASES: readonly Case[] = [
   [
     'a user with a generated password',
     'auth: { generated: {}, users: [{ name: shop }] }',
-    'auth: { generated: {}, users: [{ name: shop }, { name: blog }] }',
+    'auth: { generated: {}, users: [{ name: shop, keys: [shop] }, { name: blog, keys: [blog] }] }',
     'topology',
     'danger',
     /gets no password for blog$/,

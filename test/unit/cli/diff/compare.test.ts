@@ -31,7 +31,10 @@ it.each([
   ['restore: { from: s3:a }', 'restore: { from: s3:a }\nimages: { node: node:26 }'],
   ['', 'pod: { securityContext: { runAsUser: 1000 } }'],
   ['', 'modules: [redisbloom]'],
-  ['auth: { secret: {}, users: [{ name: a }] }', 'auth: { secret: {}, users: [{ name: a }, { name: b }] }'],
+  [
+    'auth: { secret: {}, users: [{ name: a }] }',
+    'auth: { secret: {}, users: [{ name: a, keys: [a] }, { name: b, keys: [b] }] }',
+  ],
 ])("the change from '%s' to '%s' is safe for a running topology", (before, after) => {
   expect(changed(before, after).findings.filter(({ kind }) => kind !== 'change')).toEqual([]);
 });
@@ -62,7 +65,7 @@ it.each([
 it('binding a workload to a user in the commit that adds the user is dangerous', () => {
   const manifests = (names: string[], user: string) => {
     const chart = new Chart(new App(), 'shop');
-    const auth = Auth.fromSecret(undefined, { users: names.map((name) => ({ name })) });
+    const auth = Auth.fromSecret(undefined, { users: names.map((name) => ({ name, keys: [name] })) });
     const shop = new Deployment(chart, 'shop', { containers: [{ image: 'shop' }] });
     new RedisSentinel(chart, 'cache', { name: 'cache', auth }).bind(shop, { user });
     return chart.toJson();

@@ -16,7 +16,12 @@ const SUBJECTS: readonly (readonly string[])[] = [
   ['engine: valkey', 'engine: { redis: 7.2.9 }'],
   ['memory: 512Mi', 'memory: 4Gi'],
   ['persistence: none', 'persistence: { retention: { whenScaled: Delete } }', 'persistence: { snapshots: {} }'],
-  ['auth: none', users('{ name: a }', 'used'), users('{ name: a }', 'open'), users('{ name: a }, { name: b }')],
+  [
+    'auth: none',
+    users('{ name: a }', 'used'),
+    users('{ name: a }', 'open'),
+    users('{ name: a, keys: [a] }, { name: b, keys: [b] }'),
+  ],
   [tls('transition: accept'), tls('transition: internal'), tls('transition: prefer'), tls('clients: none')],
   ['stopped: true'],
   ['namespace: a'],
@@ -94,7 +99,7 @@ test('the forecast for an edit never contradicts itself', { tags: 'slow' }, () =
 test.each([
   ['', 'profile: durable'],
   ['', 'engine: valkey'],
-  ['', users('{ name: a }, { name: b }')],
+  ['', users('{ name: a, keys: [a] }, { name: b, keys: [b] }')],
   ['', users('{ name: a }', 'used')],
   [users('{ name: a }', 'used'), users('{ name: a }', 'open')],
   ['standbyOf: { server: b }', ''],
@@ -109,7 +114,11 @@ const textOf = (before: string, after: string) =>
 
 test.each([
   [tls('transition: internal'), tls('transition: prefer, clients: required'), 'without a certificate are rejected'],
-  [users('{ name: a }', 'used'), users('{ name: a }, { name: b }', 'open'), 'the old pods refuse that user'],
+  [
+    users('{ name: a }', 'used'),
+    users('{ name: a, keys: [a] }, { name: b, keys: [b] }', 'open'),
+    'the old pods refuse that user',
+  ],
   [
     users('{ name: a }', 'used'),
     users('{ name: a }', 'open').replace('secret: {}', 'secret: { name: other }'),

@@ -78,6 +78,18 @@ const REFUSED: readonly Refused[] = [
     path: ['auth', 'users', 0, 'channels', 0],
     says: /matches __sentinel__:hello/,
   },
+  {
+    fault: 'a second user without keys',
+    props: withUsers({ name: 'shop', keys: ['shop:*'] }, { name: 'blog' }),
+    path: ['auth', 'users', 1],
+    says: /'blog' needs 'keys'/,
+  },
+  {
+    fault: 'a key pattern that matches a control channel, and no channels',
+    props: withUsers({ name: 'shop', keys: ['shop:*', '_*'] }),
+    path: ['auth', 'users', 0, 'keys', 1],
+    says: /matches the channel __sentinel__:hello/,
+  },
   ofCommand('a command without a sign', 'get', /rules that begin with \+ or -/),
   ofCommand('a command in capitals', '+GET', /lower-case ACL rules .*, got '\+GET'/),
   ofCommand('two commands in one rule', '+get +set', /rules that begin with \+ or -/),
