@@ -7,6 +7,7 @@
 //   --mode machines  rehearsals with sick disks, bad links, wrong clocks and power cuts; LONG=yes runs the whole matrix
 //   --mode cluster   the end-to-end tests on a real cluster (npm run test:cluster); CLUSTER_LONG=yes adds the long ones
 //   --mode faults    the fault catalogue on a real cluster (npm run test:faults)
+//   --mode fixtures  no tests: writes the volumes and buckets in test/fixtures
 //
 // The tests without a cluster read these variables:
 //   ENGINES       The paths of additional server binaries, separated by `:`.
@@ -225,6 +226,7 @@ function machineSuite(): TestUserConfig {
 }
 
 function suiteOf(mode: string): TestUserConfig {
+  if (mode === 'fixtures') return { include: ['test/fixtures/main.ts'], testTimeout: 240_000 };
   if (mode === 'machines') return machineSuite();
   if (mode === 'cluster') return clusterSuite();
   if (mode === 'faults') return faultSuite();

@@ -133,7 +133,8 @@ class BinaryClient {
     this.socket.on('close', () => {
       for (const { reject } of this.pending.values()) reject(new Error(`${server.port} closed the connection`));
     });
-    if (server.password !== undefined) void this.send('AUTH', server.user ?? 'default', server.password);
+    if (server.password === undefined) return;
+    void this.send('AUTH', server.user ?? 'default', Buffer.from(server.password).toString('latin1'));
   }
 
   send<T = Reply>(...command: string[]): Promise<T> {

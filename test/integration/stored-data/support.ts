@@ -1,0 +1,59 @@
+import { mkdirSync, renameSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { TestRunner } from 'vitest';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { discoveryOf } from '../../../src/cli/rehearse/view.js';
+import { isAtLeast } from '../../../src/contract/versions/version.js';
+import { Auth, Engine, Persistence, Profile, type RedisSentinelProps } from '../../../src/index.js';
+import type { Endpoint } from '../../../src/redis/endpoint.js';
+import { unpack, type VolumesFixture, type WrittenBy } from '../../fixtures/fixture.js';
+import { versionOf } from '../../support/old-engines.js';
+import { rehearsed } from '../topology/support/rehearsed.js';
+import { USERS } from '../topology/support/users.js';
+import { onVolume } from '../topology/support/volume.js';
+
+export function serverOf({ endpoints }: Rehearsal, pod: string): Endpoint {
+  return discoveryOf(endpoints, 5000).server(endpoints.addressOf(pod), endpoints.redisPort);
+}
+
+/** Skips the running test if the installed engine is older than the engine that wrote the fixture. */
+export function skipUnlessReadable({ engine, version }: WrittenBy): void {
+  const installed = versionOf(`${engine}-server`);
+  if (installed && isAtLeast(installed, version)) return;
+  TestRunner.getCurrentTest()?.context.skip(`The fixture needs ${engine}-server ${version} or newer on the PATH.`);
+}
+
+/** Today's profile for each name in the fixtures. */
+const PROFILES: Readonly<Record<string, Profile>> = {
+  default: Profile.DEFAULT,
+  strict: Profile.STRICT,
+  durable: Profile.DURABLE,
+};
+
+export interface OpenOptions {
+  /** @default - the successor of the profile that wrote the volumes */
+  readonly profile?: Profile;
+  /** Whether every password in the Secret has changed since the volumes were written. @default false */
+  readonly changesPasswords?: boolean;
+}
+
+/** Creates a topology on the volumes of a fixture, without starting it. */
+export async function onOldVolumes(name: string, { profile, changesPasswords }: OpenOptions = {}) {
+  const fixture = unpack<VolumesFixture>(name);
+  skipUnlessReadable(fixture);
+  const entries = Object.entries(fixture.secret);
+  const secret = Object.fromEntries(entries.map(([key, old]) => [key, changesPasswords ? `new ${key}` : old]));
+  const props: RedisSentinelProps = {
+    profile: profile ?? PROFILES[fixture.profile],
+    engine: Engine[fixture.engine](),
+    auth: Auth.fromSecret(undefined, fixture.hasUsers ? { users: USERS } : {}),
+    ...(fixture.hasUsers && { backup: { schedule: '0 3 * * *', to: 's3:bucket' } }),
+    ...(fixture.hasSnapshots && !profile && { persistence: Persistence.of({ snapshots: {} }) }),
+  };
+  const rehearsal = await rehearsed(props, { secret });
+  for (const pod of rehearsal.servers) {
+    mkdirSync(dirname(onVolume(rehearsal, pod)), { recursive: true });
+    renameSync(join(fixture.folder, pod), onVolume(rehearsal, pod));
+  }
+  return { rehearsal, fixture, secret };
+}
