@@ -9,14 +9,13 @@ import { hasRclone } from '../backup/real-store.js';
 import { backUp, server } from '../backup/servers.js';
 import { OWNER } from '../backup/source.js';
 import { realStore } from '../backup/store.js';
-import { PROGRAMS } from '../mover/support/plain-server.js';
-import { skipUnlessReadable } from './support.js';
+import { programFor } from './support.js';
 
 test.skipIf(!hasRclone).each(fixturesOf('buckets'))(
   'every recorded state of %s is restored, and new backups continue its folder (rclone)',
   async (name) => {
     const fixture = unpack<BucketFixture>(name);
-    skipUnlessReadable(fixture);
+    const target = await server(programFor(fixture));
     const { real, store } = await realStore();
     renameSync(join(fixture.folder, 'cache'), join(real.folder, 'cache'));
     const { incarnations } = await readCatalog(store, OWNER.namespace);
@@ -24,7 +23,6 @@ test.skipIf(!hasRclone).each(fixturesOf('buckets'))(
       { backups: [{ sequence: 2 }, { sequence: 1 }], invalid: [], windows: [{}], flushes: [{ command: 'FLUSHDB' }] },
     ]);
 
-    const target = await server(PROGRAMS.find((program) => program.name.startsWith(fixture.engine)));
     expect(fixture.points).toHaveLength(7);
     for (const { selector, contents } of fixture.points) {
       await loadIntoScratchServer(await findBackup(store, selector, OWNER), target.endpoint);

@@ -3,11 +3,11 @@ import { dirname, join } from 'node:path';
 import { TestRunner } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { discoveryOf } from '../../../src/cli/rehearse/view.js';
-import { isAtLeast } from '../../../src/contract/versions/version.js';
 import { Auth, Engine, Persistence, Profile, type RedisSentinelProps } from '../../../src/index.js';
 import type { Endpoint } from '../../../src/redis/endpoint.js';
 import { unpack, type VolumesFixture, type WrittenBy } from '../../fixtures/fixture.js';
-import { versionOf } from '../../support/old-engines.js';
+import { engineOf, searchPathOf } from '../engines/support.js';
+import { PROGRAMS, type Program } from '../mover/support/plain-server.js';
 import { rehearsed } from '../topology/support/rehearsed.js';
 import { USERS } from '../topology/support/users.js';
 import { onVolume } from '../topology/support/volume.js';
@@ -16,16 +16,16 @@ export function serverOf({ endpoints }: Rehearsal, pod: string): Endpoint {
   return discoveryOf(endpoints, 5000).server(endpoints.addressOf(pod), endpoints.redisPort);
 }
 
-/** Skips the running test if the installed engine is older than the engine that wrote the fixture. */
-export function skipUnlessReadable({ engine, version }: WrittenBy): void {
-  const installed = versionOf(`${engine}-server`);
-  if (installed && isAtLeast(installed, version)) return;
-  TestRunner.getCurrentTest()?.context.skip(`The fixture needs ${engine}-server ${version} or newer on the PATH.`);
+/** Returns an installed engine that is at least as new as the fixture's. Skips the running test if there is none. */
+export function programFor({ engine, version }: WrittenBy): Program {
+  const program = PROGRAMS.find((one) => engineOf(one).kind === engine && engineOf(one).isAtLeast(version));
+  if (!program) TestRunner.getCurrentTest()?.context.skip(`The fixture needs ${engine}-server ${version} or newer.`);
+  return program as Program;
 }
 
 /** Today's profile for each name in the fixtures. */
 const PROFILES: Readonly<Record<string, Profile>> = {
-  default: Profile.DEFAULT,
+  default: Profile.ASYNC,
   strict: Profile.STRICT,
   durable: Profile.DURABLE,
 };
@@ -40,7 +40,7 @@ export interface OpenOptions {
 /** Creates a topology on the volumes of a fixture, without starting it. */
 export async function onOldVolumes(name: string, { profile, changesPasswords }: OpenOptions = {}) {
   const fixture = unpack<VolumesFixture>(name);
-  skipUnlessReadable(fixture);
+  const searchPath = searchPathOf(programFor(fixture));
   const entries = Object.entries(fixture.secret);
   const secret = Object.fromEntries(entries.map(([key, old]) => [key, changesPasswords ? `new ${key}` : old]));
   const props: RedisSentinelProps = {
@@ -50,7 +50,7 @@ export async function onOldVolumes(name: string, { profile, changesPasswords }: 
     ...(fixture.hasUsers && { backup: { schedule: '0 3 * * *', to: 's3:bucket' } }),
     ...(fixture.hasSnapshots && !profile && { persistence: Persistence.of({ snapshots: {} }) }),
   };
-  const rehearsal = await rehearsed(props, { secret });
+  const rehearsal = await rehearsed(props, { secret, searchPath });
   for (const pod of rehearsal.servers) {
     mkdirSync(dirname(onVolume(rehearsal, pod)), { recursive: true });
     renameSync(join(fixture.folder, pod), onVolume(rehearsal, pod));
