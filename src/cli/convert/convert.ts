@@ -4,6 +4,7 @@ import { isMapping } from '../../constructs/schema/value-kind.js';
 import { GROUPS, type NamedProps, topologyKeys } from '../../constructs/topology/props.js';
 import { Topology, type TopologySettings } from '../../constructs/topology/settings.js';
 import { clientLabels, objectNames } from '../../contract/names.js';
+import { listed } from '../shared/phrases.js';
 import { escapeControls, wrapped } from '../shared/terminal.js';
 import { type KeyPath, TopologyDraft } from './draft.js';
 import { shape } from './shape.js';
@@ -66,6 +67,7 @@ export function convert(text: string, name: string, from?: string): Conversion {
   const source = sourceOf(text, warnings, from);
   const old = fullnameOf(source);
   const draft = new TopologyDraft();
+  // This profile accepts every layout, so no setting is dropped because of the profile. See `chooseProfile()`.
   draft.setDefault('profile', 'async');
   if (source.namespace !== undefined) draft.setDefault('namespace', source.namespace);
   const leaves = walk(source.values, source.format, draft);
@@ -256,7 +258,7 @@ const MAX_ROUNDS = 100;
 function finalize(draft: TopologyDraft, name: string): TopologySettings {
   for (let round = 0; round < MAX_ROUNDS; round++) {
     const { settings, errors } = validate(draft.topology(), name);
-    if (settings) return withoutDefaults(draft, name, settings);
+    if (settings) return withoutDefaults(draft, name, chooseProfile(draft, name, settings));
     for (const { path, message } of errors) {
       if (path[0] === 'name') throw new Error(message);
       const keyPath = nearest(draft, path);
@@ -268,6 +270,26 @@ function finalize(draft: TopologyDraft, name: string): TopologySettings {
     }
   }
   throw new Error('The values could not be converted to a valid topology. This is a bug in the converter.');
+}
+
+/**
+ * Changes the profile from `async` to `durable`, unless that conflicts with a converted setting. A comment in the file
+ * explains the choice. Returns the settings with the chosen profile.
+ */
+function chooseProfile(draft: TopologyDraft, name: string, withAsync: TopologySettings): TopologySettings {
+  const { settings, errors } = validate({ ...draft.topology(), profile: 'durable' }, name);
+  const evicts = withAsync.maxmemoryPolicy !== 'noeviction';
+  if (settings && !evicts) {
+    const why =
+      'No acknowledged write is lost, but a write now waits for a disk and a replica. `async` replies without waiting, as the old installation did.';
+    draft.adjust('profile', 'durable', why);
+    return settings;
+  }
+  const keys = new Set([...errors.map(({ path }) => String(path[0])), ...(evicts ? ['maxmemoryPolicy'] : [])]);
+  const conflicts = listed([...keys].map((key) => `\`${key}\``));
+  const why = `As in the old installation, a failover can lose acknowledged writes. \`durable\` loses none, but does not fit the converted ${conflicts}.`;
+  draft.adjust('profile', 'async', why);
+  return withAsync;
 }
 
 /** The topology keys that accept either `true` or an object of settings. */
@@ -301,7 +323,7 @@ function nearest(draft: TopologyDraft, path: readonly PropertyKey[]): KeyPath | 
 
 function withoutDefaults(draft: TopologyDraft, name: string, settings: TopologySettings): TopologySettings {
   const whole = JSON.stringify(settings);
-  for (const keyPath of [...draft.paths].reverse()) {
+  for (const keyPath of draft.paths.filter((one) => one !== 'profile').reverse()) {
     const { settings: without } = validate(draft.topology(keyPath), name);
     if (without && JSON.stringify(without) === whole) draft.drop(keyPath);
   }

@@ -23,7 +23,7 @@ export function run(
   const output = outputArgument === undefined ? undefined : newFileOf(outputArgument);
   const name = output === undefined ? DEFAULT_NAME : basename(output, extname(output));
   // Reject an invalid topology name before converting.
-  if (output !== undefined) parseTopology(output, 'profile: async\n');
+  if (output !== undefined) parseTopology(output, 'profile: durable\n');
   const conversion = converted(file, name, from);
   const text = `${schemaLine(schemaPath(output ?? STDIN, packageDir()))}\n${conversion.text}`;
   // Validate the result so that an invalid file is never written.
@@ -47,9 +47,10 @@ function converted(file: string, name: string, from?: string): Conversion {
 
 const WIDTH = 110;
 
-function report({ from, notTaken, secret, addresses, clientLabel, migrateFrom }: Conversion, output?: string): string {
+function report(conversion: Conversion, output?: string): string {
+  const { from, topology, notTaken, secret, addresses, clientLabel, migrateFrom } = conversion;
   return [
-    `${output ?? 'The topology above'} was converted from ${from}.`,
+    `${output ?? 'The topology above'} was converted from ${from}, with the profile ${topology.profile}.`,
     ...(notTaken.length > 0 ? ['', 'Keys that were not converted:'] : []),
     ...notTaken.flatMap(({ keys, reason }) => [
       ...wrapped(keys.join(', '), WIDTH, '').map((line) => `  ${line}`),

@@ -26,12 +26,26 @@ function settingRule(name: string, describe: (to: string, from: string) => strin
 
 /** Creates the `diff` rule for one row of "What can be lost" in docs/guarantees.md. */
 function lossRule(field: string, event: string, loss: DiffRule['read']): DiffRule {
-  const read = (topology: TopologyManifest) => (topology.isDurable ? 'no acknowledged write' : loss(topology));
+  const read = (topology: TopologyManifest) =>
+    topology.profile && (topology.isDurable ? 'no acknowledged write' : loss(topology));
   return rule(field, read, (to, from) => `${event} loses ${to} (before: ${from})`);
 }
 
 /** The rules for changes to durability and availability guarantees. */
 const GUARANTEES: readonly DiffRule[] = [
+  {
+    area: 'guarantees',
+    field: 'profile',
+    read: ({ profile }) => profile,
+    describe: ifBoth((to, from) => {
+      const message = `The profile changes from \`${from}\` to \`${to}\``;
+      if (to !== 'durable') return message;
+      return {
+        message: `${message}, which applies unless \`profile\` is set. A write then waits for a disk and a replica`,
+        advice: 'To reply without waiting, and accept that a failover can lose writes, set `profile: async`',
+      };
+    }),
+  },
   lossRule('agent STRICT, GATEWAY_PORT', 'A failure of the master', masterFailureLoss),
   lossRule('agent MIN_REPLICAS, MAX_LAG', 'A partition that isolates the master', isolationLoss),
   lossRule('redis.conf appendonly, appendfsync, save', 'A power failure of all nodes', powerFailureLoss),

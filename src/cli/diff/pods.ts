@@ -65,7 +65,7 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
   }
   const [from, to] = [before.servers, after.servers];
   const others = Array.from({ length: Math.abs(to - from) }, (_, i) => `${after.name}-${Math.min(to, from) + i}`);
-  const isStrict = after.profile === 'strict';
+  const isStrict = after.setting('STRICT') === 'yes';
   if (to > from)
     return `${listed(others)} start ${isStrict ? 'as soon as all pods are scheduled' : 'at once'}, and copy the data`;
   const majority = Math.floor(from / 2) + 1;

@@ -11,6 +11,7 @@ import {
   type Pvc,
   type Workload,
 } from '../shared/kubernetes.js';
+import { summaryIn } from '../shared/target.js';
 
 /**
  * A read-only view of one topology's Kubernetes objects, whether they come from a topology file, a TypeScript chart or
@@ -98,19 +99,18 @@ export class TopologyManifest {
     return claimsOf(set).size > 0 && set?.spec.persistentVolumeClaimRetentionPolicy?.[event] !== 'Delete';
   }
 
-  /** Whether the topology has the `durable` profile, for which `profile` returns `strict`. */
   get isDurable(): boolean {
-    return this.setting('GATEWAY_PORT') !== undefined;
+    return this.profile === 'durable';
   }
 
   get isStopped(): boolean {
     return this.workload('server')?.spec.replicas === 0;
   }
 
-  /** The topology's profile (such as `strict`), inferred from the agent's environment variables. */
-  get profile(): 'strict' | 'async' | 'cache' {
-    if (this.setting('STRICT') === 'yes') return 'strict';
-    return this.setting('MIN_REPLICAS') === '0' ? 'cache' : 'async';
+  /** The name of the profile in the summary annotation. Undefined if that annotation has been removed. */
+  get profile(): string | undefined {
+    const servers = this.workload('server');
+    return servers && summaryIn(servers)?.topology.profile;
   }
 }
 

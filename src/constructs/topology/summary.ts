@@ -22,7 +22,7 @@ export const SUMMARY_VERSION = 1;
 export interface TopologySummary {
   readonly version: number;
   /** The settings that affect failover or the applications' proxy sidecar, in the format of a topology file. */
-  readonly topology: object;
+  readonly topology: { readonly profile: string; readonly namespace?: string };
   readonly client: ClientFacts;
   /** The values that the `restore` prop needs to read this topology's backups. Undefined unless `backup` is set. */
   readonly backups?: { readonly from: string; readonly config?: string; readonly claim?: string };

@@ -60,7 +60,7 @@ describe('in a cdk8s app', () => {
   );
 
   test('diff advises applying dist/', async () => {
-    const files = { ...APP, 'before.yaml': manifestOf('persistence: none') };
+    const files = { ...APP, 'before.yaml': manifestOf('profile: async\npersistence: none') };
     const { stdout } = await new FakeKubectl({}, files).run('diff', 'before.yaml', 'dist');
     expect(stdout).toContain('kubectl apply -f dist\n');
   });

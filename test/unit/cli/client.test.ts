@@ -6,13 +6,13 @@ import { parse } from 'yaml';
 import { clientText } from '../../../src/cli/client/run.js';
 import { clientFacts } from '../../../src/constructs/topology/client-settings.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
-import { Auth, RedisSentinel, SentinelAuth, Sentinels } from '../../../src/index.js';
+import { Auth, Profile, RedisSentinel, SentinelAuth, Sentinels } from '../../../src/index.js';
 import { HOME, run } from './command.js';
 
 test.each<[string, RedisSentinelProps]>([
   ['a plain topology', {}],
   ['a topology in a namespace', { namespace: 'caches' }],
-  ['separate Sentinels', { sentinels: Sentinels.separate({ count: 3 }) }],
+  ['separate Sentinels', { profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) }],
   ['another Secret', { auth: Auth.fromSecret('shared', { key: 'redis' }) }],
   ['Sentinels with another Secret', { auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.fromSecret('s') }) }],
   ['Sentinels without a password', { auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.none() }) }],
@@ -55,7 +55,7 @@ test('client --json prints the connection details and no password', () => {
     topology: 'development',
     masterName: 'mymaster',
     sentinelService: 'development-sentinel:26379',
-    ports: [6379, 26379],
+    ports: [6380, 6381, 26379],
     password: { name: 'development-auth', key: 'password' },
   });
 });

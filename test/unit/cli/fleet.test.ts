@@ -33,7 +33,7 @@ test('the fleet of docs/fleets.md gets a folder per environment, and diff shows 
 test('diff and synth suggest applying the output folder of a topology in a subfolder', () => {
   const cwd = folderWith({ 'charts/prod/shop.yaml': 'memory: 1Gi\n' });
   run(['synth'], { cwd });
-  writeFileSync(join(cwd, 'charts/prod/shop.yaml'), 'memory: 1Gi\npersistence: none\n');
+  writeFileSync(join(cwd, 'charts/prod/shop.yaml'), 'memory: 1Gi\nprofile: async\npersistence: none\n');
   expect(run(['diff'], { cwd }).stdout).toContain('kubectl apply -f dist/prod/shop');
   expect(run(['synth'], { cwd }).stderr).toContain('kubectl apply -f dist/prod/shop');
 });

@@ -31,6 +31,7 @@ const MANIFESTS: readonly ManifestFile[] = [
     'shop-deadbeef.yaml',
     `namespace: caches
 registry: registry.example.com:5000
+profile: async
 sentinels: { separate: { count: 3, size: 100Mi, storageClass: slow } }
 persistence: { size: 8Gi, storageClass: fast }
 resources: { redis: { cpu: 500m, limits: { cpu: "2" } } }

@@ -50,8 +50,8 @@ describe('the summary', () => {
     'profile: cache',
     'profile: cache\nwriteSafety: { minReplicasToWrite: 1 }\npersistence: { appendOnly: {} }',
     'profile: durable\naccess: { master: true }',
-    'servers: 21\nmemory: 16Gi\npersistence: { snapshots: {} }\nspread: preferred\nlabels: { team: "1" }',
-    'servers: 3\nsentinels: { separate: { count: 5 } }\nquorum: 4\nclusterDomain: example.org',
+    'profile: async\nservers: 21\nmemory: 16Gi\npersistence: { snapshots: {} }\nspread: preferred\nlabels: { team: "1" }',
+    'profile: async\nservers: 3\nsentinels: { separate: { count: 5 } }\nquorum: 4\nclusterDomain: example.org',
     'profile: durable\nfailover: { detectNodeLoss: false, failoverTimeout: 30s, tiltPeriod: 4s, pollPeriods: { ask: 800ms } }',
     'tls: { secret: { name: tls }, clients: required }\nregistry: example.org\npod: { securityContext: none, terminationGracePeriod: 90s }',
   ])('gives the same client settings as the file %j', (text) => {

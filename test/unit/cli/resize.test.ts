@@ -167,7 +167,7 @@ describe('resize', () => {
   });
 
   test('labels PVCs and enlarges those of separate Sentinels', async () => {
-    const separate = (size: string) => `sentinels: { separate: { count: 3, size: ${size} } }\n`;
+    const separate = (size: string) => `profile: async\nsentinels: { separate: { count: 3, size: ${size} } }\n`;
     const file = { 'shop.yaml': `${separate('1Gi')}persistence: { claim: { labels: { backup: daily } } }\n` };
     const standIn = new FakeKubectl(cluster({}, items(separate('100Mi'), [])), file);
     expect((await standIn.run('resize', 'shop.yaml', '--yes')).status).toBe(0);
@@ -215,11 +215,16 @@ describe('resize', () => {
   });
 
   test.each([
-    ['a topology without volumes', 'persistence: none\n', items(), /The servers of 'shop' have no volumes/],
+    [
+      'a topology without volumes',
+      'profile: async\npersistence: none\n',
+      items(),
+      /The servers of 'shop' have no volumes/,
+    ],
     [
       'a running StatefulSet without volumes',
       'memory: 1Gi\n',
-      items('persistence: none\n'),
+      items('profile: async\npersistence: none\n'),
       /The StatefulSet shop has no volumes yet, .* Run diff to see what to do/,
     ],
     ['a missing StatefulSet', 'memory: 1Gi\n', [], /The StatefulSet shop does not exist\. /],

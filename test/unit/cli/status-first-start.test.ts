@@ -82,7 +82,7 @@ describe('the advice to change a topology', () => {
       'in a rolling update',
     ],
     ['profile: cache\nservers: 2\nsentinels: { separate: { count: 3 } }', ['ready', 'unscheduled'], 'if it stops'],
-    ['persistence: none', ['unscheduled', 'unscheduled', 'ready'], 'in a rolling update'],
+    ['profile: async\npersistence: none', ['unscheduled', 'unscheduled', 'ready'], 'in a rolling update'],
     ['profile: cache', ['unscheduled', 'ready', 'ready']],
     ['', ['unscheduled', 'unscheduled', 'ready']],
   ])('names the loss of the only copy: %j with the pods %j', (topology, states, when) => {

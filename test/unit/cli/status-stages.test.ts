@@ -4,7 +4,7 @@ import { objectsOf } from './diff/topologies.js';
 import { observed } from './support/observed.js';
 
 const users = (stage: string) => `auth: { secret: {}, users: [{ name: shop }], defaultUser: ${stage} }`;
-const tls = (stage: string) => `tls: { secret: {}, transition: ${stage} }`;
+const tls = (stage: string) => `profile: async\ntls: { secret: {}, transition: ${stage} }`;
 
 /** Returns the text of the findings about stages. `why` is the state of the last pod's certificate. */
 function report(topology: string, { updatedReplicas = 3, why = 'in use' } = {}): string {

@@ -139,7 +139,7 @@ test('removes the staging folder of a killed run', () => {
 });
 
 test('rejects two topologies whose object names collide, and names both', () => {
-  const separate = 'sentinels: { separate: { count: 3 } }\n';
+  const separate = 'profile: async\nsentinels: { separate: { count: 3 } }\n';
   const files = ['charts/x.yaml', 'charts/x-sentinel.yaml'];
   const cwd = folderWith({ [files[0] ?? '']: separate, [files[1] ?? '']: 'memory: 1Gi\n' });
   const { status, stderr } = run(['synth'], { cwd });

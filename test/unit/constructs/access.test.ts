@@ -1,10 +1,10 @@
 import { Size } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
 import { IMAGES } from '../../../src/contract/versions/images.js';
-import { Network, type RedisSentinelProps, Sentinels, Spread } from '../../../src/index.js';
+import { Network, Profile, type RedisSentinelProps, Sentinels, Spread } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
-const BOTH: RedisSentinelProps = { access: { master: true, read: true } };
+const BOTH: RedisSentinelProps = { profile: Profile.ASYNC, access: { master: true, read: true } };
 
 const manifest = synth(BOTH);
 const { spec } = manifest.one('Deployment');
@@ -69,7 +69,7 @@ describe('the Services', () => {
   });
 
   test('for the Sentinels accept annotations and need no proxy', () => {
-    const { one, all } = synth({ access: { sentinel: { annotations: { a: 'b' } } } });
+    const { one, all } = synth({ profile: Profile.ASYNC, access: { sentinel: { annotations: { a: 'b' } } } });
     expect(one('Service', 'cache-sentinel')).toMatchObject({
       metadata: { annotations: { a: 'b' } },
       spec: { ports: [{ port: 26379, targetPort: 'sentinel' }] },

@@ -76,7 +76,11 @@ describe('fromAttributes()', () => {
   test.each<RedisSentinelProps>([
     {},
     { profile: Profile.DURABLE, servers: 5, tls: Tls.fromSecret(), namespace: 'caches' },
-    { sentinels: Sentinels.separate({ count: 3 }), auth: Auth.generated({ users: [{ name: 'shop' }] }) },
+    {
+      profile: Profile.ASYNC,
+      sentinels: Sentinels.separate({ count: 3 }),
+      auth: Auth.generated({ users: [{ name: 'shop' }] }),
+    },
   ])('binds like the topology itself, and creates none of its objects (%#)', (props) => {
     const attributes = { name: 'cache', ...props };
     const [imported, owned] = [

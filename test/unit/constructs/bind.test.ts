@@ -3,7 +3,15 @@ import { Container, CronJob, Deployment, EnvValue, Pod, Secret } from 'cdk8s-plu
 import * as newest from 'cdk8s-plus-34';
 import { describe, expect, test } from 'vitest';
 import application from '../../../charts/application.js';
-import { Auth, Network, RedisSentinel, type RedisSentinelProps, SentinelAuth, Tls } from '../../../src/index.js';
+import {
+  Auth,
+  Network,
+  Profile,
+  RedisSentinel,
+  type RedisSentinelProps,
+  SentinelAuth,
+  Tls,
+} from '../../../src/index.js';
 import type { PlainObject } from './synth.js';
 
 const IMAGE = 'registry.example/shop:1';
@@ -256,6 +264,7 @@ describe('during a staged change, a bound workload', () => {
 
   test('gets TLS one stage after the Sentinels announce host names, which replaces no server', () => {
     const [internal, prefer] = (['internal', 'prefer'] as const).map((transition) => ({
+      profile: Profile.ASYNC,
       tls: Tls.fromSecret(undefined, { transition }),
     }));
     expect(bound(internal)).toEqual(bound({}));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { clientVariables } from '../../../src/constructs/access/client-facts.js';
 import { clientFacts } from '../../../src/constructs/topology/client-settings.js';
-import { Auth, SentinelAuth, Sentinels } from '../../../src/index.js';
+import { Auth, Profile, SentinelAuth, Sentinels } from '../../../src/index.js';
 import { synth } from './synth.js';
 
 const SETTINGS = {
@@ -27,7 +27,7 @@ describe('the client ConfigMap', () => {
   });
 
   test('has all other connection settings, but no password', () => {
-    expect(synth().one('ConfigMap', 'cache-client').data).toEqual({
+    expect(synth({ profile: Profile.ASYNC }).one('ConfigMap', 'cache-client').data).toEqual({
       REDIS_SENTINELS: 'cache-0:26379,cache-1:26379,cache-2:26379',
       REDIS_SENTINELS_JSON: '["cache-0:26379","cache-1:26379","cache-2:26379"]',
       REDIS_SENTINEL_NODES_JSON:
@@ -68,7 +68,10 @@ describe('the client ConfigMap', () => {
   });
 
   test('names separate Sentinels by their own Services', () => {
-    const { data } = synth({ sentinels: Sentinels.separate({ count: 5 }) }).one('ConfigMap', 'cache-client');
+    const { data } = synth({ profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 5 }) }).one(
+      'ConfigMap',
+      'cache-client',
+    );
     expect(JSON.parse(data.REDIS_SENTINELS_JSON)).toHaveLength(5);
     expect(data.REDIS_SENTINELS).toMatch(/^cache-sentinel-0:26379,/);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Auth, Network, type RedisSentinelProps, Sentinels } from '../../../src/index.js';
+import { Auth, Network, Profile, type RedisSentinelProps, Sentinels } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
 /** A pod or external host at one end of a connection. */
@@ -11,6 +11,7 @@ interface Peer {
 const HERE = 'caches';
 const EVERYTHING: RedisSentinelProps = {
   namespace: HERE,
+  profile: Profile.ASYNC,
   sentinels: Sentinels.separate({ count: 3 }),
   auth: Auth.generated({ users: [{ name: 'shop' }] }),
   access: { master: true, read: true },
@@ -144,7 +145,7 @@ describe('the NetworkPolicies of a topology with all components', () => {
 
 it('the default topology admits its clients, but no metrics scrapers or other pods', () => {
   const manifest = synth({ namespace: HERE, metrics: { exporter: true } });
-  expect(ofParts(flows(manifest, 'client')).sort()).toEqual(['server:26379', 'server:6379', 'server:8380']);
+  expect(ofParts(flows(manifest, 'client')).sort()).toEqual(['server:26379', 'server:6380', 'server:8380']);
   for (const stranger of ['client of shop', 'prometheus', 'neighbour', 'the internet']) {
     expect(ofParts(flows(manifest, stranger)), stranger).toEqual([]);
   }

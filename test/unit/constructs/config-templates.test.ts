@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { Auth, type RedisSentinelProps, Tls } from '../../../src/index.js';
+import { Auth, Profile, type RedisSentinelProps, Tls } from '../../../src/index.js';
 import type { EngineContainer } from '../../../src/programs/agent/engine/container.js';
 import { Engines } from '../../../src/programs/agent/loop/engines.js';
 import { Passwords } from '../../../src/programs/agent/secrets/passwords.js';
@@ -72,7 +72,11 @@ describe('the agent', () => {
   const users = [{ name: 'shop' }];
   const stages = [
     ...(['accept', 'internal', 'prefer'] as const).map(
-      (transition) => [`the TLS stage ${transition}`, { tls: Tls.fromSecret('tls', { transition }) }] as const,
+      (transition) =>
+        [
+          `the TLS stage ${transition}`,
+          { profile: Profile.ASYNC, tls: Tls.fromSecret('tls', { transition }) },
+        ] as const,
     ),
     ...(['used', 'open'] as const).map(
       (defaultUser) =>

@@ -18,7 +18,7 @@ function externalPorts(props: RedisSentinelProps): Record<string, string> {
 
 describe('access.external', () => {
   test('gives each pod its own node ports', () => {
-    expect(externalPorts({})).toEqual({
+    expect(externalPorts({ profile: Profile.ASYNC })).toEqual({
       'cache-0-external': '30100>26381 30101>redis',
       'cache-1-external': '30103>26381 30104>redis',
       'cache-2-external': '30106>26381 30107>redis',
@@ -30,7 +30,7 @@ describe('access.external', () => {
   });
 
   test('runs the gateway only beside the Sentinels if these have their own pods', () => {
-    const props = { servers: 4, sentinels: Sentinels.separate({ count: 3 }) };
+    const props = { servers: 4, profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) };
     expect(externalPorts(props)).toMatchObject({
       'cache-1-external': '30104>redis',
       'cache-sentinel-2-external': '30106>26381',

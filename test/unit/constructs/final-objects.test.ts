@@ -19,6 +19,7 @@ const REDIS = `${POD}/containers/0`;
 const AGENT = `${POD}/initContainers/0`;
 const OWN = { name: 'own', image: 'registry.example/own:1' };
 const PROPS: RedisSentinelProps = {
+  profile: Profile.ASYNC,
   sentinels: Sentinels.separate({ count: 3 }),
   auth: Auth.generated(),
   access: { master: true },
@@ -127,7 +128,9 @@ describe('synthesis refuses', () => {
       ...spec,
       volumes: spec.volumes.map((each: PlainObject) => (each.name === volume.name ? volume : each)),
     });
-    expect(() => synth({ persistence: Persistence.none(), podTemplate })).toThrow('no longer an emptyDir');
+    expect(() => synth({ profile: Profile.ASYNC, persistence: Persistence.none(), podTemplate })).toThrow(
+      'no longer an emptyDir',
+    );
   });
 
   test('a resolver that changes a managed directive', () => {

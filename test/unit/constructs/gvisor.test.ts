@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type RedisSentinelProps, Sentinels, Tls } from '../../../src/index.js';
+import { Profile, type RedisSentinelProps, Sentinels, Tls } from '../../../src/index.js';
 import { synth } from './synth.js';
 
 /** Returns gVisor's annotations of each workload's pods, by kind. */
@@ -11,7 +11,11 @@ function annotationsOf(props: RedisSentinelProps, kind: string) {
 }
 
 test.each(['gvisor', 'runsc-kvm'])('with the runtime %s, only the pods with the volume `run` share it', (name) => {
-  const props = { pod: { runtimeClassName: name }, sentinels: Sentinels.separate({ count: 3 }) };
+  const props = {
+    pod: { runtimeClassName: name },
+    profile: Profile.ASYNC,
+    sentinels: Sentinels.separate({ count: 3 }),
+  };
   const shared = {
     'dev.gvisor.spec.mount.run.share': 'pod',
     'dev.gvisor.spec.mount.run.type': 'tmpfs',

@@ -91,6 +91,7 @@ describe.each([
     const app = new App();
     const cache = new RedisSentinel(new Chart(app, 'caches', { namespace: 'caches' }), 'Cache', {
       name: 'cache',
+      profile: Profile.ASYNC,
       ...props,
     });
     const chart = new Chart(app, 'shop', { namespace: 'shop' });

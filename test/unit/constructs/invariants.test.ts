@@ -19,7 +19,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
   const containersOf = ({ spec }: PlainObject): PlainObject[] => [...(spec.initContainers ?? []), ...spec.containers];
   const containers = pods.flatMap(containersOf);
   const sets = all('StatefulSet').map((set) => set.spec.template);
-  const engines = sets.flatMap(containersOf).filter(({ name }) => !['agent', 'exporter'].includes(name));
+  const engines = sets.flatMap(containersOf).filter(({ name }) => !['agent', 'gateway', 'exporter'].includes(name));
 
   test('no two objects have the same kind and name', () => {
     const ids = objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`);

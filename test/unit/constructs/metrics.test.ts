@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
-import { Auth, Network, type RedisSentinelProps, SentinelAuth, Sentinels } from '../../../src/index.js';
+import { Auth, Network, Profile, type RedisSentinelProps, SentinelAuth, Sentinels } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
 const EXPORTER: RedisSentinelProps = { metrics: { exporter: true } };
@@ -21,7 +21,7 @@ describe('an exporter', () => {
 
   test('is a regular container, so that the server starts even if the exporter image cannot be pulled', () => {
     expect(pod.containers.map(({ name }: PlainObject) => name)).toEqual(['redis', 'exporter']);
-    expect(pod.initContainers.map(({ name }: PlainObject) => name)).toEqual(['agent', 'sentinel']);
+    expect(pod.initContainers.map(({ name }: PlainObject) => name)).toEqual(['agent', 'gateway', 'sentinel']);
   });
 
   test('has no probes', () => {
@@ -73,7 +73,7 @@ describe('an exporter', () => {
   });
 
   test('also runs in the pods of separate Sentinels', () => {
-    const props = { ...EXPORTER, sentinels: SEPARATE };
+    const props = { ...EXPORTER, profile: Profile.ASYNC, sentinels: SEPARATE };
     const { command } = exporterOf(podOf(props, 'cache-sentinel'));
     expect(command.slice(1, 3)).toEqual(['-redis.addr=redis://127.0.0.1:26379', FILE]);
     expect(command).toContain('-disable-scrape-endpoint');
@@ -85,7 +85,7 @@ describe('an exporter', () => {
 
   test('of Sentinels without a password gets no password file, even if the servers have one', () => {
     const auth = Auth.fromSecret('a', { sentinels: SentinelAuth.none() });
-    const props = { ...EXPORTER, auth, sentinels: SEPARATE };
+    const props = { ...EXPORTER, auth, profile: Profile.ASYNC, sentinels: SEPARATE };
     expect(exporterOf(podOf(props, 'cache-sentinel')).command).not.toContain(FILE);
     expect(exporterOf(podOf(props)).command).toContain(FILE);
   });
@@ -133,7 +133,7 @@ describe('the NetworkPolicy', () => {
 });
 
 describe('a PodMonitor', () => {
-  const { one, all } = synth({
+  const { one, all } = synth({ profile: Profile.ASYNC,
     metrics: { exporter: true, monitor: { interval: Duration.seconds(30), labels: { release: 'prometheus' } } },
   });
   const { apiVersion, metadata, spec } = one('PodMonitor', 'cache-metrics');
@@ -167,7 +167,11 @@ describe('a PodMonitor', () => {
 });
 
 describe.each(['PodMonitor', 'ServiceMonitor'] as const)('%s', (kind) => {
-  const { all, one } = synth({ sentinels: SEPARATE, metrics: { exporter: true, monitor: { kind } } });
+  const { all, one } = synth({
+    profile: Profile.ASYNC,
+    sentinels: SEPARATE,
+    metrics: { exporter: true, monitor: { kind } },
+  });
   const pagesOf = ({ spec }: PlainObject) =>
     (spec.podMetricsEndpoints ?? spec.endpoints).map(
       ({ port, path, relabelings }: PlainObject) => `${port}${path} ${relabelings[1].replacement}`,
@@ -200,7 +204,7 @@ describe.each(['PodMonitor', 'ServiceMonitor'] as const)('%s', (kind) => {
 });
 
 test('a ServiceMonitor uses its own Service, which includes pods that are not ready', () => {
-  const { all, one } = synth({ metrics: { monitor: { kind: 'ServiceMonitor' } } });
+  const { all, one } = synth({ profile: Profile.ASYNC, metrics: { monitor: { kind: 'ServiceMonitor' } } });
   const { selector, endpoints } = one('ServiceMonitor').spec;
   const found = all('Service').filter(({ metadata }) =>
     Object.entries(selector.matchLabels).every(([key, value]) => metadata.labels[key] === value),

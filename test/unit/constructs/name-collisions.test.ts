@@ -63,7 +63,7 @@ describe("another object in the topology's chart", () => {
   });
 
   test('is refused if it belongs to a topology with another name', () => {
-    const { chart, synthesize } = shop({ sentinels: Sentinels.separate({ count: 3 }) });
+    const { chart, synthesize } = shop({ profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) });
     new RedisSentinel(chart, 'other', { name: 'shop-sentinel' });
     expect(synthesize).toThrow("both create the Service 'shop-sentinel-headless'");
   });
@@ -87,16 +87,17 @@ describe("another object in the topology's chart", () => {
   });
 });
 
-test.each<RedisSentinelProps>([{}, { sentinels: Sentinels.separate({ count: 3 }) }, { profile: Profile.DURABLE }])(
-  "no two Services have equal selectors, which Gatekeeper's K8sUniqueServiceSelector refuses: %#",
-  (props) => {
-    const { all } = synth({
-      ...props,
-      access: { master: true, read: true, external: { host: 'redis.example.com', firstPort: 30_000 } },
-      network: Network.open(),
-      metrics: { monitor: { kind: 'ServiceMonitor' } },
-    });
-    const selectors = all('Service').map(({ spec }) => Object.entries(spec.selector).sort().join());
-    expect(selectors).toEqual([...new Set(selectors)]);
-  },
-);
+test.each<RedisSentinelProps>([
+  {},
+  { profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) },
+  { profile: Profile.DURABLE },
+])("no two Services have equal selectors, which Gatekeeper's K8sUniqueServiceSelector refuses: %#", (props) => {
+  const { all } = synth({
+    ...props,
+    access: { master: true, read: true, external: { host: 'redis.example.com', firstPort: 30_000 } },
+    network: Network.open(),
+    metrics: { monitor: { kind: 'ServiceMonitor' } },
+  });
+  const selectors = all('Service').map(({ spec }) => Object.entries(spec.selector).sort().join());
+  expect(selectors).toEqual([...new Set(selectors)]);
+});

@@ -27,6 +27,7 @@ describe('the names of objects', () => {
       'ServiceAccount cache-servers',
       'ConfigMap cache-config-<hash>',
       'ConfigMap cache-agent-<hash>',
+      'ConfigMap cache-gateway-<hash>',
       'Service cache-0',
       'Service cache-1',
       'Service cache-2',
@@ -40,7 +41,7 @@ describe('the names of objects', () => {
   });
 
   test('are stable with separate Sentinels and a generated password', () => {
-    const props = { sentinels: Sentinels.separate({ count: 3 }), auth: Auth.generated() };
+    const props = { profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }), auth: Auth.generated() };
     expect(identities(synth(props))).toEqual([
       'ServiceAccount cache-servers',
       'ConfigMap cache-config-<hash>',
@@ -94,7 +95,7 @@ describe('the names of objects', () => {
     const names = (list: PlainObject[]) => list.map(({ name }) => name);
     expect(spec.volumeClaimTemplates.map((claim: PlainObject) => claim.metadata.name)).toEqual(['data']);
     expect(names(spec.template.spec.volumes)).toEqual(['config', 'auth', 'run']);
-    expect(names(spec.template.spec.initContainers)).toEqual(['agent', 'sentinel']);
+    expect(names(spec.template.spec.initContainers)).toEqual(['agent', 'gateway', 'sentinel']);
     expect(names(spec.template.spec.containers)).toEqual(['redis']);
   });
 });
@@ -105,7 +106,7 @@ describe('the labels', () => {
 
   // These labels must not change. A StatefulSet's selector is immutable, and applications carry the client label.
   test('in selectors are stable', () => {
-    const manifest = synth({ sentinels: Sentinels.separate({ count: 3 }) });
+    const manifest = synth({ profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) });
     for (const [name, component] of Object.entries({ cache: 'server', 'cache-sentinel': 'sentinel' })) {
       const { selector, template } = manifest.one('StatefulSet', name).spec;
       expect(selector).toEqual({ matchLabels: of(component) });
@@ -194,7 +195,7 @@ describe('the pods', () => {
   test('run only files that the ConfigMaps contain', () => {
     const files = JSON.stringify(pod).matchAll(/"\/etc\/redis-sentinel\/config\/([\w.-]+)"/g);
     const names = new Set([...files].map(([, name]) => name ?? ''));
-    expect([...names].sort()).toEqual(['agent.cjs', 'launch.sh', 'switchover.sh']);
+    expect([...names].sort()).toEqual(['agent.cjs', 'gateway.cjs', 'launch.sh', 'switchover.sh']);
     const held = synth()
       .all('ConfigMap')
       .flatMap(({ data }) => Object.keys(data));
@@ -209,13 +210,18 @@ describe('the pods', () => {
 
 describe('persistence', () => {
   test('none uses a size-limited emptyDir instead of PVCs', () => {
-    const { spec } = synth({ persistence: Persistence.none(), memory: Size.gibibytes(2) }).one('StatefulSet');
+    const { spec } = synth({ profile: Profile.ASYNC, persistence: Persistence.none(), memory: Size.gibibytes(2) }).one(
+      'StatefulSet',
+    );
     expect(spec.volumeClaimTemplates).toBeUndefined();
     expect(spec.template.spec.volumes.at(-1)).toEqual({ name: 'data', emptyDir: { sizeLimit: '2Gi' } });
   });
 
   test('none lets empty servers start without waiting for data', () => {
-    expect(environment({ persistence: Persistence.none() })).toMatchObject({ WHEN_EMPTY: 'start', PERSISTENT: 'no' });
+    expect(environment({ profile: Profile.ASYNC, persistence: Persistence.none() })).toMatchObject({
+      WHEN_EMPTY: 'start',
+      PERSISTENT: 'no',
+    });
   });
 
   test.each([
@@ -313,7 +319,7 @@ describe('the password', () => {
 
 describe('the NetworkPolicy', () => {
   test("admits the topology's pods and clients in the same namespace", () => {
-    const { spec } = synth().one('NetworkPolicy');
+    const { spec } = synth({ profile: Profile.ASYNC }).one('NetworkPolicy');
     expect(spec.ingress[0].from).toEqual([
       { podSelector: spec.podSelector },
       { podSelector: { matchLabels: { 'cdk8s-redis-sentinel/client-cache': 'true' } } },
@@ -323,7 +329,7 @@ describe('the NetworkPolicy', () => {
 
   test("admits only the topology's pods to the agents, even if the network is open", () => {
     for (const network of [Network.clients(), Network.open()]) {
-      const { spec } = synth({ network }).one('NetworkPolicy');
+      const { spec } = synth({ profile: Profile.ASYNC, network }).one('NetworkPolicy');
       const rules = spec.ingress.filter(({ ports }: PlainObject) =>
         ports.some((port: PlainObject) => port.port === 8381),
       );
@@ -335,7 +341,7 @@ describe('the NetworkPolicy', () => {
   });
 
   test("allows egress to the topology's pods and DNS", () => {
-    const { spec } = synth().one('NetworkPolicy');
+    const { spec } = synth({ profile: Profile.ASYNC }).one('NetworkPolicy');
     expect(spec.egress.map(({ ports }: PlainObject) => ports.map((port: PlainObject) => port.port))).toEqual([
       [6379, 26379, 8379, 8381],
       [53, 53, 5353, 5353],
@@ -351,7 +357,7 @@ describe('the NetworkPolicy', () => {
   });
 
   test('admits all clients with Network.open(), and is omitted with Network.none()', () => {
-    const { spec } = synth({ network: Network.open() }).one('NetworkPolicy');
+    const { spec } = synth({ profile: Profile.ASYNC, network: Network.open() }).one('NetworkPolicy');
     expect(spec.ingress[0].from).toBeUndefined();
     expect(spec.egress).toHaveLength(2);
     expect(synth({ network: Network.none() }).all('NetworkPolicy')).toEqual([]);
@@ -360,7 +366,7 @@ describe('the NetworkPolicy', () => {
 
 describe('the NetworkPolicies of Jobs', () => {
   test('allow the verification egress to servers, Sentinels, agents and DNS, and no ingress', () => {
-    const { one } = synth({ verification: true });
+    const { one } = synth({ profile: Profile.ASYNC, verification: true });
     const { spec } = one('NetworkPolicy', 'cache-verify');
     expect(one('Job').spec.template.metadata.labels).toMatchObject(spec.podSelector.matchLabels);
     expect(spec.policyTypes).toContain('Ingress');
@@ -384,6 +390,7 @@ describe('escape hatches', () => {
   test('the child constructs are exposed, and podTemplate is called for each component', () => {
     const components: string[] = [];
     const { cache, one } = synth({
+      profile: Profile.ASYNC,
       sentinels: Sentinels.separate({ count: 3 }),
       verification: true,
       podTemplate: (spec, component) => {
@@ -438,7 +445,7 @@ test('accepts Secret and Cpu objects from cdk8s-plus', () => {
 });
 
 describe('separate Sentinels', () => {
-  const { one } = synth({ sentinels: Sentinels.separate({ count: 3 }) });
+  const { one } = synth({ profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) });
 
   test('leave only the agent sidecar in server pods, and no Sentinel port in their Services', () => {
     const { initContainers } = one('StatefulSet', 'cache').spec.template.spec;

@@ -4,6 +4,7 @@ import { Tls } from '../../../src/constructs/tls/tls.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { AGENT_PORT, FEED_PORT } from '../../../src/contract/ports.js';
+import { Profile } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
 const OTHER = ExternalRedis.server('other.example.com');
@@ -22,7 +23,9 @@ test.each<[string, RedisSentinelProps, string | undefined]>([
   ['migrateTo', { migrateTo: OTHER }, 'yes'],
   ['neither', {}, undefined],
 ])('with %s, the agents of servers and of Sentinels get the right RECEIVE variable', (_, props, expected) => {
-  const sets = synth({ ...props, sentinels: Sentinels.separate({ count: 3 }) }).all('StatefulSet');
+  const sets = synth({ ...props, profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) }).all(
+    'StatefulSet',
+  );
   const values = sets.map(
     ({ spec }) => spec.template.spec.initContainers[0].env.find(({ name }: PlainObject) => name === 'RECEIVE')?.value,
   );
@@ -47,7 +50,7 @@ test('the NetworkPolicies connect the members with a feeder in both directions, 
 });
 
 test('without a feeder, only the members and the verification reach the agents', () => {
-  const { ingress, egress } = synth().one('NetworkPolicy', 'cache-servers').spec;
+  const { ingress, egress } = synth({ profile: Profile.ASYNC }).one('NetworkPolicy', 'cache-servers').spec;
   expect(allowed(ingress, AGENT_PORT)).toEqual(['server', 'sentinel', 'verification']);
   expect(allowed(egress, FEED_PORT)).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { sidecarText } from '../../../src/cli/client/run.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
-import { Auth, Network, RedisSentinel, type SidecarOptions, Tls } from '../../../src/index.js';
+import { Profile, Auth, Network, RedisSentinel, type SidecarOptions, Tls } from '../../../src/index.js';
 import type { PlainObject } from './synth.js';
 
 const IMAGE = 'registry.example/shop:1';
@@ -256,7 +256,7 @@ describe('a JSON patch of a workload with a sidecar', () => {
 });
 
 test("clients can reach the agents' role port, but no other agent port", () => {
-  const { chart } = setup();
+  const { chart } = setup({ profile: Profile.ASYNC });
   const policy = objects(chart, 'NetworkPolicy').find(({ metadata }) => metadata.name === 'cache-servers');
   const ports = policy?.spec.ingress
     .filter(({ from }: PlainObject) => JSON.stringify(from).includes('client-cache'))

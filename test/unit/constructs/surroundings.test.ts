@@ -19,7 +19,7 @@ test("no pod names the topology's namespace, so a copy in another namespace neve
 });
 
 test.each([
-  ['no persistence', { persistence: Persistence.none() }],
+  ['no persistence', { profile: Profile.ASYNC, persistence: Persistence.none() }],
   ['separate Sentinels', { profile: Profile.CACHE, sentinels: Sentinels.separate({ count: 3 }) }],
   ['volumes and proxies', { access: { master: true } }],
 ])('with %s, the Cluster Autoscaler may evict every pod', (_, props) => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Tls, type TlsTransition } from '../../../src/index.js';
+import { Profile, Tls, type TlsTransition } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
 /** Returns the parts of the manifest that a TLS transition could affect. */
@@ -7,6 +7,7 @@ function made(transition?: TlsTransition) {
   const manifest = synth({
     name: 'cache',
     namespace: 'caches',
+    profile: Profile.ASYNC,
     tls: Tls.fromSecret(undefined, { transition }),
     metrics: { exporter: true },
     verification: true,

@@ -153,10 +153,12 @@ export const TOPOLOGIES: Record<string, RedisSentinelProps> = {
   'five servers': { servers: 5, writeSafety: { minReplicasToWrite: 2 } },
   'two servers and three separate Sentinels': {
     servers: 2,
+    profile: Profile.ASYNC,
     sentinels: Sentinels.separate({ count: 3 }),
     writeSafety: { minReplicasToWrite: 0 },
   },
   'separate Sentinels without persistence': {
+    profile: Profile.ASYNC,
     sentinels: Sentinels.separate({ count: 3 }),
     persistence: Persistence.none(),
   },
@@ -173,10 +175,11 @@ export const TOPOLOGIES: Record<string, RedisSentinelProps> = {
   'no password': { auth: Auth.none() },
   'Sentinels without a password': { auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.none() }) },
   'no fixed user': { pod: { securityContext: 'none' } },
-  'snapshots only': { persistence: Persistence.of({ snapshots: {} }) },
+  'snapshots only': { profile: Profile.ASYNC, persistence: Persistence.of({ snapshots: {} }) },
   'alerts and a dashboard': { metrics: { rules: true, dashboard: true } },
   'exporters and PodMonitors': { metrics: { exporter: true, monitor: {} } },
   'exporters of servers and separate Sentinels': {
+    profile: Profile.ASYNC,
     sentinels: Sentinels.separate({ count: 3 }),
     auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.none() }),
     metrics: { exporter: true, monitor: { kind: 'ServiceMonitor' } },
@@ -185,12 +188,14 @@ export const TOPOLOGIES: Record<string, RedisSentinelProps> = {
   'a Service for the master': { access: { master: true } },
   'a Service for the master and one for readers, separate Sentinels': {
     access: { master: { replicas: 3 }, read: true },
+    profile: Profile.ASYNC,
     sentinels: Sentinels.separate({ count: 3 }),
   },
   'an open network': { network: Network.open(), access: { read: true } },
   'no NetworkPolicy': { network: Network.none() },
   'the longest name': {
     name: 'a'.repeat(39),
+    profile: Profile.ASYNC,
     sentinels: Sentinels.separate({ count: 3 }),
     auth: Auth.generated(),
     access: { master: true },
@@ -198,16 +203,19 @@ export const TOPOLOGIES: Record<string, RedisSentinelProps> = {
   'TLS from a Secret': { tls: Tls.fromSecret(), metrics: { exporter: true }, access: { master: true } },
   'mutual TLS, separate Sentinels, no password': {
     tls: Tls.fromSecret('certificates', { clients: 'required', keys: { ca: 'root.pem' } }),
+    profile: Profile.ASYNC,
     sentinels: Sentinels.separate({ count: 3 }),
     auth: Auth.none(),
   },
   'a certificate from cert-manager': { tls: Tls.certManager({ issuer: { name: 'ca' } }), namespace: 'caches' },
   'TLS in the accept stage': {
+    profile: Profile.ASYNC,
     tls: Tls.fromSecret(undefined, { transition: 'accept' }),
     metrics: { exporter: true },
     verification: true,
   },
   'TLS in the prefer stage, separate Sentinels': {
+    profile: Profile.ASYNC,
     tls: Tls.fromSecret(undefined, { transition: 'prefer', clients: 'required' }),
     sentinels: Sentinels.separate({ count: 3 }),
     metrics: { exporter: true },

@@ -37,10 +37,7 @@ test.each([
     'memory: [1Gi]',
     "1:9: 'memory' must be a size such as 1Gi (units: Ki, Mi, Gi, Ti, or the decimal k, M, G, T), got a list",
   ],
-  [
-    'profile: strickt',
-    "1:10: 'profile' must be default, strict, durable or cache, got 'strickt'; did you mean strict?",
-  ],
+  ['profile: strickt', "1:10: 'profile' must be durable, async, strict or cache, got 'strickt'; did you mean strict?"],
   ['engine: memcached', "1:9: 'engine' must be redis, valkey, { redis: … } or { valkey: … }, got 'memcached'"],
   ['engine: { redis: 8.2 }', "1:18: 'engine.redis' must be a string. Put it in quotes: '8.2'"],
   ['engine: { image: x }', "1:9: 'engine' must be redis, valkey, { redis: … } or { valkey: … }, got keys (image)"],
@@ -205,7 +202,7 @@ test('an error in an aliased value is reported at the alias', () => {
 });
 
 test('a rule violation is reported at the offending value', () => {
-  expect(faults('engine: redis\nservers: 5\nsentinels:\n  separate:\n    count: 2\n')).toEqual([
+  expect(faults('engine: redis\nservers: 5\nsentinels:\n  separate:\n    count: 2\nprofile: async\n')).toEqual([
     expect.stringMatching(/^cache\.yaml:5:12: 'sentinels' must be an odd number of at least 3, got 2/),
   ]);
 });

@@ -252,7 +252,7 @@ test.each<[string, Partial<RedisSentinelProps>]>([
       }),
     },
   ],
-  ['persistence: none', { persistence: Persistence.none() }],
+  ['profile: async\npersistence: none', { persistence: Persistence.none() }],
   ['network: open', { network: Network.open() }],
   ['network: none', { network: Network.none() }],
   ['spread: required', { spread: Spread.REQUIRED }],

@@ -284,13 +284,13 @@ export const WRONG: readonly Wrong[] = [
     topology: 'engine: { redis: "6.2.1" }',
     by: 'rules',
     message:
-      "1:9: 'engine' must be redis 7.2 or newer, got 6.2.1. Choose a newer version. The agent does not support older versions.",
+      "1:9: 'engine' must be redis 7.4 or newer, got 6.2.1. Choose a newer version. The agent does not support older versions.",
   },
   {
     topology: 'engine: { redis: latest }',
     by: 'rules',
     message:
-      "1:9: 'engine' must have a version number such as 7.2.0, got 'latest'. Set a version number, and add 'digest' to pin an exact image. The version determines which features are used.",
+      "1:9: 'engine' must have a version number such as 7.4.0, got 'latest'. Set a version number, and add 'digest' to pin an exact image. The version determines which features are used.",
   },
   {
     topology: 'engine: { redis: "8.2.2", image: "x/redis:8" }',
@@ -323,7 +323,7 @@ export const WRONG: readonly Wrong[] = [
       "1:10: 'servers' must be at most 99, got 1001. Use 3 or 5. The master has to send every write to each replica.",
   },
   {
-    topology: 'sentinels: { separate: { count: 101 } }',
+    topology: 'sentinels: { separate: { count: 101 } }\nprofile: async',
     by: 'rules',
     message: "1:33: 'sentinels' must be at most 99, got 101. Use 3 or 5. Each Sentinel polls all the others.",
   },
@@ -375,7 +375,7 @@ export const WRONG: readonly Wrong[] = [
       "1:24: 'failover.downAfter' must have a unit, such as 3s, got the bare number 1500. If you mean milliseconds, write 1500ms.",
   },
   {
-    topology: 'failover: { downAfter: 100ms }',
+    topology: 'failover: { downAfter: 100ms }\nprofile: async',
     by: 'rules',
     message:
       "1:24: 'downAfter' must be 500 to 60000 ms, got 100 ms. Choose a value in this range, or remove it. A shorter value mistakes a scheduling pause for a failure, and a longer value prolongs outages.",
@@ -602,12 +602,12 @@ export const WRONG: readonly Wrong[] = [
       "2:10: 'modules' must contain only paths with redis 7.4 (docker.io/library/redis:7.4), got redisjson. Use Redis 8.0 or newer, or set 'images.redis' to an image with the module and list its absolute path. Older Redis images and Valkey images do not include these modules.",
   },
   {
-    topology: 'persistence: { snapshots: { save: ["900"] } }',
+    topology: 'persistence: { snapshots: { save: ["900"] } }\nprofile: async',
     by: 'rules',
     message: `1:36: 'save' must be a number of seconds and a number of changes, each at least 1, got '900'. Write it as "900 1".`,
   },
   {
-    topology: 'persistence: { snapshots: { save: [] } }',
+    topology: 'persistence: { snapshots: { save: [] } }\nprofile: async',
     by: 'rules',
     message:
       "1:35: 'save' must contain at least one rule. Remove it to use the Redis defaults, or remove 'snapshots'. Without a rule, no snapshots are taken.",
@@ -632,7 +632,7 @@ export const WRONG: readonly Wrong[] = [
     topology: `profile: strict\npersistence: { snapshots: {} }`,
     by: 'rules',
     message:
-      "2:14: 'persistence' must have an append-only file in the strict profile. Add 'appendOnly: {}', or choose the async profile. With snapshots only, writes since the last snapshot could be lost.",
+      "2:14: 'persistence' must have an append-only file in the strict profile. Add 'appendOnly: {}', or set 'profile: async'. With snapshots only, writes since the last snapshot could be lost.",
   },
   {
     topology: 'pod: { tolerations: [{ operator: Equal }] }',

@@ -154,21 +154,22 @@ export function* engineRules(
   { engine, profile }: EngineSettings & ProfileSettings,
   props: EngineProps,
 ): Generator<Violation> {
-  const oldest = OLDEST_VERSION[engine.kind];
+  const oldestOfAnyProfile = OLDEST_VERSION[engine.kind];
+  const oldest = profile.values.holdsReplies ? OLDEST_DURABLE_VERSION[engine.kind] : oldestOfAnyProfile;
   if (!/^\d+\.\d+(\.\d+)?(-[\w.-]+)?$/.test(engine.version)) {
     yield {
       path: ['engine', 'version'],
       message: `'engine' must have a version number such as ${oldest}.0, got '${engine.version}'. Set a version number, and add 'digest' to pin an exact image. The version determines which features are used.`,
     };
-  } else if (!engine.isAtLeast(oldest)) {
+  } else if (!engine.isAtLeast(oldestOfAnyProfile)) {
     yield {
       path: ['engine', 'version'],
       message: `'engine' must be ${engine.kind} ${oldest} or newer, got ${engine.version}. Choose a newer version. The agent does not support older versions.`,
     };
-  } else if (profile.values.holdsReplies && !engine.isAtLeast(OLDEST_DURABLE_VERSION[engine.kind])) {
+  } else if (!engine.isAtLeast(oldest)) {
     yield {
       path: ['engine', 'version'],
-      message: `'engine' must be ${engine.kind} ${OLDEST_DURABLE_VERSION[engine.kind]} or newer in the durable profile, got ${engine.version}. Choose a newer version or Valkey, or set 'profile: strict'. This version cannot confirm replies from the replicas' disks, so every command would fail.`,
+      message: `'engine' must be ${engine.kind} ${oldest} or newer in the durable profile, got ${engine.version}. Choose a newer version or Valkey, or set 'profile: async' or 'profile: cache'. This version cannot confirm replies from the replicas' disks, so every command would fail.`,
     };
   }
   if (!hasFormat(/^[a-z0-9]([a-z0-9._/:-]*[a-z0-9])?$/, engine.image) || /:[^/]*$/.test(engine.image)) {

@@ -73,7 +73,11 @@ export function* nodeLossRules({ detectNodeLoss, profile }: FailoverSettings & P
   };
 }
 
-export function* failoverRules(settings: FailoverSettings): Generator<Violation> {
+/** @param byProfile the violations of the profile's own, narrower limits on `downAfter` */
+export function* failoverRules(settings: FailoverSettings, byProfile: readonly Violation[]): Generator<Violation> {
+  yield* byProfile;
+  // The bounds below would suggest values that the profile rejects.
+  if (byProfile.some(({ path }) => path.at(-1) === 'downAfter')) return;
   const downAfter = milliseconds(settings.downAfter);
   const bounds: Bound[] = [
     {

@@ -13,7 +13,8 @@ export interface MemberProps {
    */
   readonly servers?: number;
   /**
-   * The placement of the Sentinels: one in each server's pod, or in separate pods.
+   * The placement of the Sentinels: one in each server's pod, or in separate pods. Separate pods need the profile
+   * `async` or `cache`.
    * @default Sentinels.withServers()
    */
   readonly sentinels?: Sentinels;
@@ -43,7 +44,7 @@ export interface MemberSettings
 
 /** The YAML form of `Sentinels`, as written in a topology file. */
 interface SentinelsFields {
-  /** Runs the Sentinels in their own pods. The `strict` and `durable` profiles do not allow this. */
+  /** Runs the Sentinels in their own pods. This needs the profile `async` or `cache`. */
   readonly separate?: SeparateSentinelsOptions;
 }
 
@@ -102,17 +103,18 @@ const MAX_COUNT = 99;
 
 export function* memberRules(settings: MemberSettings & ProfileSettings): Generator<Violation> {
   const { servers, sentinels, quorum, hasSeparateSentinels } = settings;
+  const { name, strict } = settings.profile.values;
   if (!Number.isInteger(servers) || servers < 2) {
     yield {
       path: ['servers'],
-      message: `'servers' must be a whole number of at least 2, got ${servers}. Use 3, or 2 with separate Sentinels. A failover needs a replica to promote.`,
+      message: `'servers' must be a whole number of at least ${strict ? `3 in the ${name} profile` : 2}, got ${servers}. Use 3, or 2 with ${strict ? "'profile: async' and " : ''}separate Sentinels. A failover needs a replica to promote.`,
     };
   } else if (servers > MAX_COUNT) {
     yield tooMany(['servers'], 'servers', servers, 'The master has to send every write to each replica.');
   } else if (!hasSeparateSentinels && !isOddFrom3(servers)) {
     yield {
       path: ['servers'],
-      message: `'servers' must be an odd number of at least 3, got ${servers}. Use ${servers < 3 ? 3 : servers + 1} servers${settings.profile.values.strict ? '' : ', or 3 separate Sentinels'}. Each server's pod runs a Sentinel, and a majority of Sentinels must survive the loss of one pod.`,
+      message: `'servers' must be an odd number of at least 3, got ${servers}. Use ${servers < 3 ? 3 : servers + 1} servers, or ${strict ? "'profile: async' and " : ''}3 separate Sentinels. Each server's pod runs a Sentinel, and a majority of Sentinels must survive the loss of one pod.`,
     };
   }
   if (hasSeparateSentinels && !isOddFrom3(sentinels)) {
@@ -135,6 +137,6 @@ function tooMany(path: readonly string[], prop: string, got: number, why: string
   return { path, message: `'${prop}' must be at most ${MAX_COUNT}, got ${got}. Use 3 or 5. ${why}` };
 }
 
-function isOddFrom3(number: number): boolean {
+export function isOddFrom3(number: number): boolean {
   return Number.isInteger(number) && number >= 3 && number % 2 === 1;
 }

@@ -1,11 +1,11 @@
 import { Duration } from 'cdk8s';
 import type { FailoverSettings } from '../../agent/environment.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
-import { duration, milliseconds, seconds } from '../../schema/quantities.js';
+import { duration, seconds } from '../../schema/quantities.js';
 import { count, flag } from '../../schema/value-kind.js';
 import type { Violation } from '../../schema/violation.js';
 import { Profile } from '../../server/profile.js';
-import { type MemberSettings, majorityOfReplicas } from './members.js';
+import { isOddFrom3, type MemberSettings, majorityOfReplicas } from './members.js';
 import type { PersistenceSettings } from './persistence.js';
 import type { ProfileSettings } from './profile.js';
 import type { RedisSettings } from './redis.js';
@@ -84,11 +84,10 @@ export function* writeSafetyRules(
       path: ['writeSafety', 'minReplicasToWrite'],
       message: `'minReplicasToWrite' must be a whole number of at least 0, got ${replicas}. Use 1, or 0 to accept writes without a replica.`,
     };
-  } else if (replicas > 0 && servers >= 2 && replicas > servers - 2) {
+  } else if (replicas > 0 && hasAllowedServers(settings) && replicas > servers - 2) {
     const isChosen = props.writeSafety?.minReplicasToWrite !== undefined;
     const allowed = `minReplicasToWrite: ${servers - 2}`;
-    const isTooFew = settings.profile.values.strict && servers - 2 < majorityOfReplicas(servers);
-    const alternative = isTooFew ? '' : `, or set '${isChosen ? allowed : `writeSafety: { ${allowed} }`}'`;
+    const alternative = `, or set '${isChosen ? allowed : `writeSafety: { ${allowed} }`}'`;
     yield {
       path: isChosen ? ['writeSafety', 'minReplicasToWrite'] : ['servers'],
       message: `'minReplicasToWrite' must be at most ${servers - 2} with ${servers} servers, got ${replicas}${isChosen ? '' : ` from the ${settings.profile.values.name} profile`}. Use at least ${serversFor(replicas, settings)} servers${alternative}. Otherwise, the loss of one server stops all writes.`,
@@ -103,7 +102,7 @@ export function* writeSafetyRules(
   if (props.writeSafety?.flowControl && settings.profile.values.holdsReplies) {
     yield {
       path: ['writeSafety', 'flowControl'],
-      message: `'flowControl' must not be true in the durable profile. Remove it. Each reply already waits for a replica, so writers cannot get ahead.`,
+      message: `'flowControl' must not be true in the durable profile. Remove it, or set 'profile: async'. Each reply already waits for a replica, so writers cannot get ahead.`,
     };
   } else if (props.writeSafety?.flowControl && replicas === 0) {
     yield {
@@ -119,6 +118,11 @@ export function* writeSafetyRules(
   }
 }
 
+/** Whether the profile allows this number of servers. If not, any advice on the number of replicas would mislead. */
+function hasAllowedServers({ profile, servers }: MemberSettings & ProfileSettings): boolean {
+  return profile.values.strict ? isOddFrom3(servers) : servers >= 2;
+}
+
 /** Returns the fewest servers that have `replicas` after one loss. With a Sentinel in each pod, the number is odd. */
 function serversFor(replicas: number, { hasSeparateSentinels }: MemberSettings): number {
   return replicas + (hasSeparateSentinels || replicas % 2 === 1 ? 2 : 3);
@@ -126,51 +130,68 @@ function serversFor(replicas: number, { hasSeparateSentinels }: MemberSettings):
 
 /** Rejects settings that would break the guarantee of the strict or durable profile. */
 export function* strictRules(
-  settings: SafetySettings & MemberSettings & ProfileSettings & PersistenceSettings & FailoverSettings & RedisSettings,
+  settings: SafetySettings & MemberSettings & ProfileSettings & PersistenceSettings & RedisSettings,
 ): Generator<Violation> {
   const { name, strict } = settings.profile.values;
   if (!strict) return;
-  const { minReplicasToWrite: replicas, maxLag, downAfter, servers } = settings;
+  const { minReplicasToWrite: replicas, servers } = settings;
   if (settings.hasSeparateSentinels) {
     yield {
       path: ['sentinels'],
-      message: `'sentinels' must run with the servers in the ${name} profile. Remove 'sentinels', or choose the async or cache profile. A failover needs a majority of both the servers and the Sentinels.`,
+      message: `'sentinels' must run with the servers in the ${name} profile. Remove 'sentinels', or set 'profile: async' or 'profile: cache'. A failover needs a majority of both the servers and the Sentinels.`,
     };
   }
   if (!settings.storage) {
     yield {
       path: ['persistence'],
-      message: `'persistence' must not be 'none' in the ${name} profile. Remove it, or choose the async or cache profile. Without persistence, a power failure would lose confirmed writes.`,
+      message: `'persistence' must not be 'none' in the ${name} profile. Remove it, or set 'profile: cache' or 'profile: async'. Without persistence, a power failure would lose confirmed writes.`,
     };
   } else if (settings.fsync === 'none') {
     yield {
       path: ['persistence', 'appendOnly'],
-      message: `'persistence' must have an append-only file in the ${name} profile. Add 'appendOnly: {}', or choose the async profile. With snapshots only, writes since the last snapshot could be lost.`,
+      message: `'persistence' must have an append-only file in the ${name} profile. Add 'appendOnly: {}', or set 'profile: async'. With snapshots only, writes since the last snapshot could be lost.`,
     };
   } else if (settings.fsync !== 'always') {
     yield {
       path: ['persistence', 'appendOnly', 'fsync'],
-      message: `'fsync' must be 'always' in the ${name} profile, got '${settings.fsync}'. Remove it, or choose the async profile. Otherwise, a power failure would lose the last second of confirmed writes.`,
+      message: `'fsync' must be 'always' in the ${name} profile, got '${settings.fsync}'. Remove it, or set 'profile: async'. Otherwise, a power failure would lose the last second of confirmed writes.`,
     };
   }
   if (/yes|true/i.test(String(settings.redisConfig['no-appendfsync-on-rewrite']))) {
     yield {
       path: ['redisConfig', 'no-appendfsync-on-rewrite'],
-      message: `'redisConfig' must not enable 'no-appendfsync-on-rewrite' in the ${name} profile. Remove it, or choose the async profile. Otherwise, a power failure during a rewrite would lose confirmed writes.`,
+      message: `'redisConfig' must not enable 'no-appendfsync-on-rewrite' in the ${name} profile. Remove it, or set 'profile: async'. Otherwise, a power failure during a rewrite would lose confirmed writes.`,
     };
   }
   const needed = majorityOfReplicas(servers);
-  if (replicas < needed) {
+  if (hasAllowedServers(settings) && replicas >= 0 && replicas < needed) {
     yield {
       path: ['writeSafety', 'minReplicasToWrite'],
-      message: `'minReplicasToWrite' must be at least ${needed} with ${servers} servers in the ${name} profile, got ${replicas}. Use ${needed}, or choose the async or cache profile. Otherwise, a master on the minority side of a partition accepts writes that are later lost.`,
-    };
-  } else if (milliseconds(maxLag) + 1000 > milliseconds(downAfter)) {
-    yield {
-      path: ['writeSafety', 'maxLag'],
-      message: `'maxLag' must be at least 1 s shorter than 'downAfter' in the ${name} profile, got ${seconds(maxLag)} s with 'downAfter' ${seconds(downAfter)} s. Set 'maxLag' to ${Math.max(1, Math.floor(seconds(downAfter)) - 1)}s${seconds(downAfter) < 2 ? " and 'downAfter' to at least 2s" : ''}. This leaves time to kill a hung master before a new one is elected.`,
+      message: `'minReplicasToWrite' must be at least ${needed} with ${servers} servers in the ${name} profile, got ${replicas}. Use ${needed}, or set 'profile: async' or 'profile: cache'. Otherwise, a master on the minority side of a partition accepts writes that are later lost.`,
     };
   }
+}
+
+/** Rejects a `maxLag` that is too close to `downAfter`, at the prop that the user has to change. */
+export function* lagRules(
+  { profile, maxLag, downAfter }: SafetySettings & ProfileSettings & FailoverSettings,
+  { writeSafety }: SafetyProps,
+): Generator<Violation> {
+  const { name, strict } = profile.values;
+  const needed = Math.max(1, seconds(maxLag)) + 1;
+  if (!strict || seconds(downAfter) >= needed) return;
+  const why = 'An isolated master must refuse writes before a new one is elected.';
+  if (writeSafety?.maxLag === undefined || seconds(downAfter) < 2) {
+    yield {
+      path: ['failover', 'downAfter'],
+      message: `'downAfter' must be at least ${needed} s in the ${name} profile, which is 1 s longer than 'maxLag', got ${seconds(downAfter)} s. Use ${needed}s, or set 'profile: async' or 'profile: cache'. ${why}`,
+    };
+    return;
+  }
+  yield {
+    path: ['writeSafety', 'maxLag'],
+    message: `'maxLag' must be at least 1 s shorter than 'downAfter' in the ${name} profile, got ${seconds(maxLag)} s with 'downAfter' ${seconds(downAfter)} s. Set 'maxLag' to ${Math.floor(seconds(downAfter)) - 1}s, or set 'profile: async'. ${why}`,
+  };
 }
 
 /**

@@ -265,3 +265,18 @@ test.each([
   expect(engine).toEqual({ redis: expect.stringMatching(/^\d+\.\d+\.\d+$/), image: 'm.example/library/redis' });
   expect(images).toBeUndefined();
 });
+
+test.each([
+  ['replica: { replicaCount: 3 }', 'durable', 'now waits for a disk'],
+  ['replica: { replicaCount: 2 }', 'async', '`sentinels`'],
+  ['replica: { persistence: { enabled: false } }', 'async', '`persistence`'],
+  ['commonConfiguration: appendfsync everysec', 'async', '`persistence`'],
+  ['commonConfiguration: maxmemory-policy allkeys-lru', 'async', '`maxmemoryPolicy`'],
+  ['image: { repository: bitnami/redis, tag: 7.2.4 }', 'async', '`engine`'],
+])('keeps %s, and explains the choice of %s', (values, profile, reason) => {
+  const input = `architecture: replication\nsentinel: { enabled: true }\n${values}\n`;
+  const { topology, text, notTaken } = convert(input, 'cache');
+  expect(topology.profile).toBe(profile);
+  expect(text.replaceAll('\n#', '')).toContain(reason);
+  expect(JSON.stringify(notTaken)).not.toContain('not valid');
+});

@@ -3,11 +3,12 @@ import type { DiffFinding } from '../../../../src/cli/diff/finding.js';
 /** A title, the topology before and after, and the area, kind and text of the expected finding. */
 export type Case = readonly [string, string, string, DiffFinding['area'], DiffFinding['kind'], RegExp];
 
+const ASYNC = 'profile: async\n';
 const STRICT = 'profile: strict\n';
 const DURABLE = 'profile: durable\n';
-const SEPARATE = 'sentinels: { separate: { count: 3 } }\n';
+const SEPARATE = `${ASYNC}sentinels: { separate: { count: 3 } }\n`;
 const USERS = 'auth: { secret: {}, users: [{ name: shop }]';
-const tls = (stage: string) => `tls: { secret: {}, transition: ${stage} }`;
+const tls = (stage: string) => `${ASYNC}tls: { secret: {}, transition: ${stage} }`;
 const STANDBY = 'standbyOf: { server: west }';
 
 /** Topology changes and the findings that `diff` must report for them. */
@@ -23,7 +24,14 @@ export const CASES: readonly Case[] = [
     /changes from redis 8\.0\.5 to redis [\d.]+ This cannot be rolled back/,
   ],
   ['an older engine', '', 'engine: { redis: 8.0.5 }', 'topology', 'danger', /cannot read the existing data files/],
-  ['Valkey after a compatible Redis', 'engine: { redis: 7.2.9 }', 'engine: valkey', 'topology', 'change', /valkey/],
+  [
+    'Valkey after a compatible Redis',
+    `${ASYNC}engine: { redis: 7.2.9 }`,
+    `${ASYNC}engine: valkey`,
+    'topology',
+    'change',
+    /valkey/,
+  ],
   ['Valkey after a newer Redis', '', 'engine: valkey', 'topology', 'danger', /cannot read the existing data files/],
   [
     'TLS in one step',
@@ -33,7 +41,7 @@ export const CASES: readonly Case[] = [
     'danger',
     /TLS: stage 4 of 4 .* follows stage 0 .* skips a stage/,
   ],
-  ['TLS in steps', '', 'tls: { secret: {}, transition: accept }', 'topology', 'change', /TLS: stage 1 of 4/],
+  ['TLS in steps', ASYNC, `${ASYNC}tls: { secret: {}, transition: accept }`, 'topology', 'change', /TLS: stage 1 of 4/],
   ['TLS for clients too early', tls('accept'), tls('prefer'), 'topology', 'danger', /skips a stage/],
   ['TLS for clients', tls('internal'), tls('prefer'), 'topology', 'change', /TLS: stage 3 of 4/],
   ['users in one step', '', `${USERS} }`, 'topology', 'danger', /ACL users: stage 3 of 3 .* skips a stage/],
@@ -48,11 +56,11 @@ export const CASES: readonly Case[] = [
     /^Sentinels require no/,
   ],
   ['the master name', '', 'masterName: shop', 'topology', 'danger', /from `mymaster` to `shop`/],
-  ['separate Sentinels', '', SEPARATE, 'topology', 'danger', /3 Sentinels in separate pods instead of 0/],
+  ['separate Sentinels', ASYNC, SEPARATE, 'topology', 'danger', /3 Sentinels in separate pods instead of 0/],
   ['durable, for the guarantees', STRICT, DURABLE, 'guarantees', 'change', /master loses no acknowledged write/],
   ['durable, for the clients', STRICT, DURABLE, 'clients', 'change', /ports 6380 and 6381 instead of 6379/],
   ['durable back to strict', DURABLE, STRICT, 'clients', 'change', /port 6379 again/],
-  ['durable back to default', DURABLE, '', 'clients', 'danger', /no longer expose the ports/],
+  ['durable back to async', DURABLE, ASYNC, 'clients', 'danger', /no longer expose the ports/],
   // Removed connections to another copy of the data.
   ['a removed standbyOf', STANDBY, '', 'topology', 'danger', /^`standbyOf` is removed/],
   ['a site that leaves its pair', STANDBY, 'standbyOf: none', 'topology', 'danger', /both sites accept writes/],
@@ -113,7 +121,7 @@ export const CASES: readonly Case[] = [
     'change',
     /^The proxies are replaced/,
   ],
-  ['more servers', '', 'servers: 5', 'pods', 'change', /^cache-3 and cache-4 start at once/],
+  ['more servers', ASYNC, `${ASYNC}servers: 5`, 'pods', 'change', /^cache-3 and cache-4 start at once/],
   ['fewer servers', 'servers: 5', '', 'pods', 'change', /^cache-3 and cache-4 stop/],
   ['the removal of a majority', 'servers: 7', '', 'pods', 'danger', /needs 4 of the previous 7 pods/],
   [
@@ -159,12 +167,12 @@ export const CASES: readonly Case[] = [
     'refused',
     /different labels or annotations/,
   ],
-  ['removed volumes', '', 'persistence: none', 'volumes', 'refused', /loses its volume/],
-  ['volumes', 'persistence: none', '', 'volumes', 'refused', /^Each server gets a volume/],
+  ['removed volumes', ASYNC, `${ASYNC}persistence: none`, 'volumes', 'refused', /loses its volume/],
+  ['volumes', `${ASYNC}persistence: none`, ASYNC, 'volumes', 'refused', /^Each server gets a volume/],
   [
     "Sentinels' volumes",
     SEPARATE,
-    'sentinels: { separate: { count: 3, size: 1Gi } }',
+    `${ASYNC}sentinels: { separate: { count: 3, size: 1Gi } }`,
     'volumes',
     'refused',
     /of each Sentinel becomes 1Gi/,
@@ -172,7 +180,7 @@ export const CASES: readonly Case[] = [
   [
     "Sentinels' class",
     SEPARATE,
-    'sentinels: { separate: { count: 3, storageClass: fast } }',
+    `${ASYNC}sentinels: { separate: { count: 3, storageClass: fast } }`,
     'volumes',
     'refused',
     /of each Sentinel uses the class fast/,
@@ -195,6 +203,14 @@ export const CASES: readonly Case[] = [
   ],
   // Guarantees.
   [
+    'the profile',
+    ASYNC,
+    '',
+    'guarantees',
+    'change',
+    /from `async` to `durable`, which applies unless `profile` is set/,
+  ],
+  [
     'a longer lag',
     STRICT,
     'profile: async',
@@ -202,10 +218,24 @@ export const CASES: readonly Case[] = [
     'change',
     /isolates the master loses up to 5 s of writes \(before: up to 4 s of writes\)/,
   ],
-  ['a minority with a replica', '', 'servers: 5', 'guarantees', 'change', /all writes until the partition heals/],
+  [
+    'a minority with a replica',
+    ASYNC,
+    `${ASYNC}servers: 5`,
+    'guarantees',
+    'change',
+    /all writes until the partition heals/,
+  ],
   ['no minimum of replicas', '', 'profile: cache', 'guarantees', 'change', /accepts writes without any replica/],
-  ['no fence', STRICT, '', 'guarantees', 'change', /not replicated yet \(before: .* none that `WAIT` confirmed/],
-  ['flowControl', '', 'writeSafety: { flowControl: true }', 'guarantees', 'change', /master pauses its writers/],
+  ['no fence', STRICT, ASYNC, 'guarantees', 'change', /not replicated yet \(before: .* none that `WAIT` confirmed/],
+  [
+    'flowControl',
+    ASYNC,
+    `${ASYNC}writeSafety: { flowControl: true }`,
+    'guarantees',
+    'change',
+    /master pauses its writers/,
+  ],
   ['downAfter', '', 'failover: { downAfter: 5s }', 'guarantees', 'change', /down after 5 s, instead of 3 s/],
   [
     'switchOverOnSlowDisk',
@@ -217,8 +247,8 @@ export const CASES: readonly Case[] = [
   ],
   [
     'fsync',
-    '',
-    'persistence: { appendOnly: { fsync: always } }',
+    ASYNC,
+    `${ASYNC}persistence: { appendOnly: { fsync: always } }`,
     'guarantees',
     'change',
     /loses the writes that are not on a replica's disk yet \(before: the last second\)/,
@@ -322,14 +352,28 @@ export const CASES: readonly Case[] = [
   ],
   [
     'clients: connections',
-    'engine: { redis: 7.2.9 }',
-    '',
+    `${ASYNC}engine: { redis: 7.2.9 }`,
+    ASYNC,
     'clients',
     'change',
     /accepts up to 10000 connections instead of \d+/,
   ],
   // Cost.
-  ['cost: CPU', '', 'resources: { redis: { cpu: 200m } }', 'cost', 'change', /request 0\.9 CPUs instead of 0\.6/],
-  ['cost: memory', 'memory: 1Gi', 'memory: 2Gi', 'cost', 'change', /request 6480Mi of memory instead of 3408Mi/],
+  [
+    'cost: CPU',
+    ASYNC,
+    `${ASYNC}resources: { redis: { cpu: 200m } }`,
+    'cost',
+    'change',
+    /request 0\.9 CPUs instead of 0\.6/,
+  ],
+  [
+    'cost: memory',
+    `${ASYNC}memory: 1Gi`,
+    `${ASYNC}memory: 2Gi`,
+    'cost',
+    'change',
+    /request 6480Mi of memory instead of 3408Mi/,
+  ],
   ['cost: volumes', '', 'persistence: { size: 16Gi }', 'cost', 'change', /size is 48Gi instead of 24Gi/],
 ];

@@ -56,7 +56,7 @@ describe('diff', () => {
     const { status, stdout } = run(['diff', 'before.yaml', 'shop.yaml'], { cwd });
     expect(status).toBe(1);
     expect(stdout).toMatch(/^shop: changed\n/);
-    expect(stdout).toContain('shop-3 and shop-4 start at once');
+    expect(stdout).toContain('shop-3 and shop-4 start as soon as all pods');
   });
 
   test('of two files with different names reports one topology as removed and one as new', () => {
@@ -157,7 +157,7 @@ describe('diff', () => {
   test('prints commands that act on the cluster and namespace of the topology', async () => {
     const before = 'namespace: caches\n';
     const items = topologyManifest(parseTopology('shop.yaml', before)).objects;
-    const files = { 'before.yaml': before, 'shop.yaml': `${before}persistence: none\n` };
+    const files = { 'before.yaml': before, 'shop.yaml': `${before}profile: async\npersistence: none\n` };
     const standIn = new FakeKubectl({ 'get ': { out: JSON.stringify({ items }) } }, files);
     expect((await standIn.run('diff', 'before.yaml', 'shop.yaml')).stdout).toContain('--cascade=orphan -n caches\n');
     const { stdout } = await standIn.run('diff', 'shop.yaml', '--cluster', '--context', 'my cluster');

@@ -11,6 +11,8 @@ import { Auth, RedisSentinel } from '../../../../src/index.js';
 import { CASES } from './cases.js';
 import { changed, objectsOf } from './topologies.js';
 
+const ASYNC = 'profile: async\n';
+
 describe('the findings for an edit', () => {
   it.each(CASES)('%s', (_, before, after, area, kind, message) => {
     const { findings } = changed(before, after);
@@ -55,9 +57,13 @@ it.each([
 });
 
 it.each([
-  ['', 'tls: { secret: {}, transition: accept }', /stage 1 is complete\. Then, commit `transition: internal`$/],
+  [
+    ASYNC,
+    `${ASYNC}tls: { secret: {}, transition: accept }`,
+    /stage 1 is complete\. Then, commit `transition: internal`$/,
+  ],
   ['', 'tls: { secret: {} }', /^Commit `transition: accept` first/],
-  ['tls: { secret: {} }', 'tls: { secret: {}, transition: prefer }', /commit `transition: internal`$/],
+  [`${ASYNC}tls: { secret: {} }`, `${ASYNC}tls: { secret: {}, transition: prefer }`, /commit `transition: internal`$/],
 ])("the change from '%s' to '%s' names the next commit", (before, after, advice) => {
   expect(changed(before, after).findings[0]?.advice).toMatch(advice);
 });

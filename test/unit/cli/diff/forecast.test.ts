@@ -6,12 +6,13 @@ import { TopologyFileError } from '../../../../src/topology-file/problem.js';
 import { isLong } from '../../../support/long.js';
 import { objectsOf } from './topologies.js';
 
+const ASYNC = 'profile: async\n';
 const users = (names: string, stage = 'closed') => `auth: { secret: {}, users: [${names}], defaultUser: ${stage} }`;
 const tls = (options: string) => `tls: { secret: {}, ${options} }`;
 
 /** The values that each subject of a topology file can have, besides its default. */
 const SUBJECTS: readonly (readonly string[])[] = [
-  ['profile: strict', 'profile: durable', 'profile: cache'],
+  ['profile: strict', 'profile: async', 'profile: cache'],
   ['servers: 5', 'servers: 7'],
   ['engine: valkey', 'engine: { redis: 7.2.9 }'],
   ['memory: 512Mi', 'memory: 4Gi'],
@@ -63,7 +64,7 @@ const CONTRADICTIONS: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
 
 /** Statements that are false for every edit with this result. */
 const FALSE_AFTER: readonly (readonly [after: RegExp, statement: RegExp])[] = [
-  [/durable/, /(may lose|loses) (up to )?\d+ s of writes|needs WAIT|loses the writes/],
+  [/^(?!.*profile:)/s, /(may lose|loses) (up to )?\d+ s of writes|needs WAIT|loses the writes/],
   [/stopped/, /Writes pause during|rolling update/],
   [/whenScaled: Delete/, /volumes (stay until|are kept)/],
   [/users/, /must contain the same password/],
@@ -97,7 +98,7 @@ test('the forecast for an edit never contradicts itself', { tags: 'slow' }, () =
 });
 
 test.each([
-  ['', 'profile: durable'],
+  ['profile: async', ''],
   ['', 'engine: valkey'],
   ['', users('{ name: a, keys: [a] }, { name: b, keys: [b] }')],
   ['', users('{ name: a }', 'used')],
@@ -113,7 +114,11 @@ const textOf = (before: string, after: string) =>
   JSON.stringify(compare({ topology: 'cache', operand: 'cache', before: objectsOf(before), after: objectsOf(after) }));
 
 test.each([
-  [tls('transition: internal'), tls('transition: prefer, clients: required'), 'without a certificate are rejected'],
+  [
+    ASYNC + tls('transition: internal'),
+    ASYNC + tls('transition: prefer, clients: required'),
+    'without a certificate are rejected',
+  ],
   [
     users('{ name: a }', 'used'),
     users('{ name: a, keys: [a] }, { name: b, keys: [b] }', 'open'),
@@ -137,13 +142,13 @@ test('the commands that add volumes replace the pods in the order of the forecas
 });
 
 test.each([
-  ['memory: 1Gi', 'servers: 5', 'request 1 CPU instead of 0.6'],
-  ['memory: 1Gi', 'stopped: true', 'request no CPU instead of 0.6'],
+  [ASYNC, `${ASYNC}servers: 5`, 'request 1 CPU instead of 0.6'],
+  [ASYNC, `${ASYNC}stopped: true`, 'request no CPU instead of 0.6'],
   ['memory: 1Gi', 'stopped: true', 'request no memory instead of'],
   ['memory: 1Gi', 'memory: 2Gi', 'Writes pause during a switchover. No write is lost'],
   ['stopped: true', 'memory: 1Gi', 'of memory instead of none'],
   ['memory: 1Gi', 'profile: cache', 'loses all writes until the partition heals'],
-  ['memory: 1Gi', 'servers: 5', 'loses all writes until the partition heals, if enough replicas are isolated with it'],
+  [ASYNC, `${ASYNC}servers: 5`, 'loses all writes until the partition heals, if enough replicas are isolated with it'],
 ])('the change from %s to %s reads "%s"', (before, after, phrase) => {
   expect(textOf(before, after).replaceAll(/\s+/g, ' ')).toContain(phrase);
 });

@@ -5,8 +5,8 @@ const dangers = (before: string, after: string) =>
   changed(before, after).findings.flatMap(({ kind, message }) => (kind === 'change' ? [] : message));
 
 test.each([
-  ['sentinels: { separate: { count: 3 } }', 'Their volumes are kept'],
-  ['persistence: none', 'They have no volumes, so all data is lost'],
+  ['profile: async\nsentinels: { separate: { count: 3 } }', 'Their volumes are kept'],
+  ['profile: async\npersistence: none', 'They have no volumes, so all data is lost'],
 ])('stopping a topology with %s is the only danger', (text, effect) => {
   expect(dangers(text, `${text}\nstopped: true`)).toEqual([`All servers stop. ${effect}`]);
 });

@@ -19,7 +19,8 @@ const textOf = (before: typeof generated, after: typeof generated) =>
 
 test.each<[string, JsonPatch[]]>([
   ['lack the sidecar agent', [replace(`${POD}/initContainers`, [SYSCTL])]],
-  ['lack the sidecar sentinel', [remove(`${POD}/initContainers/1`)]],
+  ['lack the sidecar gateway', [remove(`${POD}/initContainers/1`)]],
+  ['lack the sidecar sentinel', [remove(`${POD}/initContainers/2`)]],
   ['lack the container redis', [replace(`${POD}/containers`, [SYSCTL])]],
   ['lack the preStop hook', [remove(`${POD}/containers/0/lifecycle`)]],
   ['variable MAX_LAG', [remove(`${POD}/initContainers/0/env`)]],

@@ -10,7 +10,9 @@ test.each([
   ['redis: 7.2.9', 'valkey: 9.1.5', true],
   ['redis: 8.2.9', 'redis: 8.2.10', false],
 ])('the headline shows whether the change from %s to %s is irreversible', (from, to, isIrreversible) => {
-  const [headline] = comparisonText(changed(`engine: { ${from} }`, `engine: { ${to} }`)).split('\n');
+  const [headline] = comparisonText(
+    changed(`profile: async\nengine: { ${from} }`, `profile: async\nengine: { ${to} }`),
+  ).split('\n');
   expect(headline?.includes('cannot be rolled back')).toBe(isIrreversible);
 });
 

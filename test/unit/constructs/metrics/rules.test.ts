@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Duration } from 'cdk8s';
 import { describe, expect, it } from 'vitest';
-import { ExternalRedis, Persistence, type RedisSentinelProps, Sentinels } from '../../../../src/index.js';
+import { ExternalRedis, Persistence, Profile, type RedisSentinelProps, Sentinels } from '../../../../src/index.js';
 import { Clock } from '../../../../src/programs/agent/common/clock.js';
 import { metrics } from '../../../../src/programs/agent/http/metrics.js';
 import { Counters } from '../../../../src/programs/agent/report/counters.js';
@@ -124,11 +124,11 @@ describe('alerts are omitted', () => {
       { ...MONITORED, backup: { schedule: '@daily', to: 's3:bucket', continuous: true, restoreTest: 'never' } },
       ['RestoreTestTooOld'],
     ],
-    ['for the fence in the async profile', { ...RULES, profile: MONITORED.profile }, RULES, ['Fenced']],
+    ['for the fence in the async profile', { ...RULES, profile: MONITORED.profile }, { ...RULES, profile: Profile.ASYNC }, ['Fenced']],
     [
       'for volumes without persistence',
-      RULES,
-      { ...RULES, persistence: Persistence.none() },
+      { ...RULES, profile: Profile.ASYNC },
+      { ...RULES, profile: Profile.ASYNC, persistence: Persistence.none() },
       [
         'VolumeFull',
         'DiskFailed',
@@ -173,7 +173,7 @@ describe('the PrometheusRule', () => {
   });
 
   it('counts agents of separate Sentinels too', () => {
-    const props = { ...RULES, sentinels: Sentinels.separate({ count: 5 }) };
+    const props = { ...RULES, profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 5 }) };
     const exprOf = (name: string) => alertsOf(props).find(({ alert }) => alert === `RedisSentinel${name}`)?.expr;
     expect(exprOf('AgentsMissing')).toContain('< 8 or');
     expect(exprOf('SentinelsMissing')).toContain('< 5');

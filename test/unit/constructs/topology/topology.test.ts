@@ -60,14 +60,6 @@ test.each(Object.values(REFUSALS).flat())(
   },
 );
 
-test.each([
-  ['strict', Profile.STRICT],
-  ['durable', Profile.DURABLE],
-])('does not advise a replica minimum that the %s profile rejects', (_name, profile) => {
-  const messages = checkTopology({ name: 'cache', profile, servers: 2 }).map(({ message }) => message);
-  expect(messages).toContainEqual(expect.stringContaining('Use at least 3 servers. Otherwise, the loss'));
-});
-
 test.each(Object.entries(TOPOLOGIES))('accepts %s', (_title, props) => {
   expect(checkTopology({ name: 'cache', ...props })).toEqual([]);
 });
@@ -92,6 +84,8 @@ test('an invalid downAfter causes one error, not one for each derived period', (
   expect(checkTopology({ name: 'cache', failover: { downAfter: Duration.millis(10) } })).toHaveLength(1);
 });
 
-test.each([500, 1000, 3000, 10_000, 60_000])('a downAfter of %i ms needs no other setting', (downAfter) => {
-  expect(checkTopology({ name: 'cache', failover: { downAfter: Duration.millis(downAfter) } })).toEqual([]);
+test.each([500, 1000, 3000, 10_000, 60_000])('a downAfter of %i ms needs no other setting in async', (downAfter) => {
+  expect(
+    checkTopology({ name: 'cache', profile: Profile.ASYNC, failover: { downAfter: Duration.millis(downAfter) } }),
+  ).toEqual([]);
 });

@@ -40,7 +40,8 @@ const OPEN = { file: 'none', secrets: 0 };
 export const CASES: Readonly<Record<string, Case>> = {
   C01: {
     asked: 'bitnami/redis: no password, no persistence, sentinel.masterSet=redis-master, metrics.serviceMonitor',
-    topology: `auth: none
+    topology: `profile: async
+auth: none
 persistence: none
 masterName: redis-master
 ${EXPORTER}`,
@@ -49,7 +50,8 @@ ${EXPORTER}`,
   },
   C03: {
     asked: 'as C01, with resources of all containers',
-    topology: `auth: none
+    topology: `profile: async
+auth: none
 persistence: none
 resources:
   redis: { requests: { cpu: 100m, memory: 256Mi }, limits: { memory: 512Mi } }
@@ -68,7 +70,8 @@ ${EXPORTER}`,
   },
   C04: {
     asked: 'bitnami/redis: global.storageClass=local-path, no password, metrics.serviceMonitor',
-    topology: `auth: none
+    topology: `profile: async
+auth: none
 persistence: { storageClass: local-path }
 ${EXPORTER}`,
     found: (look) => ({ ...open(look), ...scraped(look), class: look.claim.spec.storageClassName }),
@@ -76,7 +79,8 @@ ${EXPORTER}`,
   },
   C06: {
     asked: 'bitnami/redis: storageClass=ceph-block, no password, masterSet, sentinel.resources with a CPU limit',
-    topology: `auth: none
+    topology: `profile: async
+auth: none
 masterName: main
 persistence: { storageClass: ceph-block }
 resources: { sentinel: { requests: { cpu: 10m, memory: 64Mi }, limits: { cpu: 100m, memory: 128Mi } } }
@@ -108,7 +112,8 @@ network: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }
   },
   C09: {
     asked: 'bitnami/redis: masterSet, quorum, three replicas, annotations for Prometheus',
-    topology: `servers: 5
+    topology: `profile: async
+servers: 5
 masterName: primary
 quorum: 3
 pod: { annotations: { prometheus.io/scrape: "true", prometheus.io/port: "9121" } }
@@ -123,7 +128,8 @@ ${EXPORTER}`,
   },
   C11: {
     asked: 'bitnami/redis: image of ghcr.io with the tag latest, masterSet=bingo, quorum=3',
-    topology: `images: { redis: ghcr.io/bingo/redis:latest }
+    topology: `profile: async
+images: { redis: ghcr.io/bingo/redis:latest }
 masterName: bingo
 quorum: 3
 metrics: { exporter: true, monitor: { kind: ServiceMonitor, labels: { release: prometheus } } }
@@ -152,7 +158,8 @@ metrics: { exporter: true, monitor: { kind: ServiceMonitor, labels: { release: p
   C16: {
     asked:
       'bitnami/redis: fullnameOverride, image, appendonly no, save 900 1 300 10 60 10000, masterSet, serviceAccount',
-    topology: `name: redismain
+    topology: `profile: async
+name: redismain
 images: { redis: docker.io/bitnamilegacy/redis:7.4 }
 engine: { redis: "7.4" }
 auth: { secret: { name: redis } }
@@ -170,7 +177,7 @@ pod: { serviceAccountName: redis }
   },
   C18: {
     asked: 'bitnami/redis: existingSecret, existingSecretPasswordKey=REDIS-PASSWORD, image.tag=7.2',
-    topology: 'auth: { secret: { name: redis, key: REDIS-PASSWORD } }\nengine: { redis: "7.2" }\n',
+    topology: 'profile: async\nauth: { secret: { name: redis, key: REDIS-PASSWORD } }\nengine: { redis: "7.2" }\n',
     found: ({ secrets, redis }) => [secrets, redis.image],
     expected: [['redis/REDIS-PASSWORD'], 'docker.io/library/redis:7.2'],
   },
@@ -183,7 +190,8 @@ pod: { serviceAccountName: redis }
   C21: {
     asked:
       'bitnami/valkey: maxmemory 3gb, noeviction, appendonly, no password, gp3 20Gi, anti-affinity, Sentinels by LoadBalancer',
-    topology: `engine: valkey
+    topology: `profile: async
+engine: valkey
 memory: 5Gi
 maxmemory: 3Gi
 maxmemoryPolicy: noeviction
@@ -215,7 +223,8 @@ ${EXPORTER}`,
   },
   C23: {
     asked: 'bitnami/valkey: password, masterSet, resources of all, 5Gi topolvm',
-    topology: `engine: valkey
+    topology: `profile: async
+engine: valkey
 auth: { secret: { name: valkey } }
 persistence: { size: 5Gi, storageClass: topolvm }
 resources:
@@ -232,7 +241,7 @@ ${EXPORTER}`,
   C24: {
     asked: 'bitnami/valkey: downAfterMilliseconds=10000, failoverTimeout=30000, networkPolicy.allowExternal=false',
     topology:
-      'engine: valkey\nmasterName: main\nfailover: { downAfter: 10s, failoverTimeout: 30s }\nnetwork: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }\naccess: { external: { host: redis.example.com, firstPort: 6379, type: LoadBalancer } }\n',
+      'profile: async\nengine: valkey\nmasterName: main\nfailover: { downAfter: 10s, failoverTimeout: 30s }\nnetwork: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }\naccess: { external: { host: redis.example.com, firstPort: 6379, type: LoadBalancer } }\n',
     found: ({ env, policy, externalService }) => [
       env.DOWN_AFTER_MS,
       env.FAILOVER_TIMEOUT_MS,
@@ -244,7 +253,8 @@ ${EXPORTER}`,
   C26: {
     asked:
       'redis-ha: 7.2.4-alpine from public.ecr.aws, grace 60 s, disableCommands, volatile-lru, save 60 1, maxclients, uid 1000',
-    topology: `engine: { redis: 7.2.4-alpine }
+    topology: `profile: async
+engine: { redis: 7.2.4-alpine }
 registry: public.ecr.aws/docker
 servers: 3
 auth: none
@@ -350,7 +360,8 @@ ${MASTER}`,
   C33: {
     asked:
       'redis-ha: two replicas, min-replicas-to-write 0, maxmemory 0, volatile-lru, appendonly, save "", notify-keyspace-events AKE',
-    topology: `servers: 2
+    topology: `profile: async
+servers: 2
 sentinels: { separate: { count: 3 } }
 auth: none
 writeSafety: { minReplicasToWrite: 0 }
@@ -376,7 +387,8 @@ redisConfig: { notify-keyspace-events: AKE }
   C34: {
     asked:
       'OT operator: tcp-keepalive, maxmemory 3072mb, allkeys-lru, no persistence of Redis, slowlog, longhorn 5Gi, securityContext',
-    topology: `memory: 4Gi
+    topology: `profile: async
+memory: 4Gi
 maxmemory: 3Gi
 maxmemoryPolicy: allkeys-lru
 persistence: none
@@ -411,7 +423,8 @@ ${MASTER}`,
   },
   C36: {
     asked: 'OT operator: three servers, 1Gi, three Sentinels with resources, no password',
-    topology: `servers: 3
+    topology: `profile: async
+servers: 3
 sentinels: { separate: { count: 3 } }
 memory: 512Mi
 persistence: { size: 1Gi }
@@ -423,7 +436,8 @@ resources: { sentinel: { requests: { cpu: 20m, memory: 64Mi }, limits: { cpu: 10
   },
   C38: {
     asked: 'OT operator: valkey 8-alpine, two servers of 128Mi, local-path-ovh, nodeAffinity by zone, annotations',
-    topology: `engine: { valkey: 8.1-alpine }
+    topology: `profile: async
+engine: { valkey: 8.1-alpine }
 servers: 2
 sentinels: { separate: { count: 3 } }
 writeSafety: { minReplicasToWrite: 0 }
@@ -480,7 +494,8 @@ images: { exporter: quay.io/oliver006/redis_exporter:v1.80.0 }
   },
   C44: {
     asked: 'Spotahome: labels, Sentinels of 100m/128Mi, servers of 128Mi, 1Gi, exporter, no password',
-    topology: `labels: { app: shop }
+    topology: `profile: async
+labels: { app: shop }
 auth: none
 memory: 128Mi
 persistence: { size: 1Gi }
@@ -503,7 +518,8 @@ metrics: { exporter: true }
   },
   C48: {
     asked: 'Spotahome: limits of Sentinels and servers, gp3 1Gi, maxmemory-policy noeviction, no password',
-    topology: `auth: none
+    topology: `profile: async
+auth: none
 maxmemoryPolicy: noeviction
 persistence: { size: 1Gi, storageClass: gp3 }
 resources:
@@ -518,7 +534,8 @@ resources:
   },
   C49: {
     asked: 'cloudpirates/redis: storageClass, no password, nodeSelector, serviceAccount, a Service for the master',
-    topology: `auth: none
+    topology: `profile: async
+auth: none
 persistence: { storageClass: nvme }
 pod: { nodeSelector: { pool: data }, serviceAccountName: redis }
 ${EXPORTER}${MASTER}`,
@@ -534,7 +551,8 @@ ${EXPORTER}${MASTER}`,
   C51: {
     asked:
       'by hand: down-after 5000, failover-timeout 60000, image of a registry, separate Sentinels, uid 1000, PDB, 64Mi/128Mi',
-    topology: `registry: registry.example.com
+    topology: `profile: async
+registry: registry.example.com
 sentinels: { separate: { count: 3 } }
 failover: { downAfter: 5s, failoverTimeout: 1m }
 auth: none

@@ -17,6 +17,9 @@ resources:
 maxmemory: 1Gi
 maxmemoryPolicy: allkeys-lfu
 redisConfig: { rename-command: ["FLUSHALL \"\""], maxclients: 5000 }
+# As in the old installation, a failover can lose acknowledged writes. `durable` loses none, but does not fit
+# the converted `maxmemoryPolicy`.
+profile: async
 persistence:
   size: 20Gi
   storageClass: fast

@@ -6,6 +6,9 @@
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 masterName: redis-master
+# As in the old installation, a failover can lose acknowledged writes. `durable` loses none, but does not fit
+# the converted `persistence`.
+profile: async
 persistence: none
 auth: none
 network: { metrics: { namespaces: [monitoring] } }

@@ -9,6 +9,9 @@ servers: 2
 # An even number of servers needs separate Sentinel pods. With `servers: 3`, Sentinels run in the server pods.
 sentinels: { separate: { count: 3 } }
 engine: { valkey: 8.1.3 }
+# As in the old installation, a failover can lose acknowledged writes. `durable` loses none, but does not fit
+# the converted `sentinels`.
+profile: async
 writeSafety: { minReplicasToWrite: 0 }
 auth: none
 

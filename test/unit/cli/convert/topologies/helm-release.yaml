@@ -6,6 +6,9 @@
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 namespace: database
+# No acknowledged write is lost, but a write now waits for a disk and a replica. `async` replies without
+# waiting, as the old installation did.
+profile: durable
 auth: { secret: { name: redis-password, key: redis-password } }
 
 # Not converted:

@@ -7,6 +7,9 @@ resources:
   redis: { requests: { cpu: 101m }, limits: { cpu: 101m } }
 maxmemoryPolicy: allkeys-lru
 redisConfig: { slowlog-max-len: 158 }
+# As in the old installation, a failover can lose acknowledged writes. `durable` loses none, but does not fit
+# the converted `maxmemoryPolicy`.
+profile: async
 # The size was raised from 1Gi, because an AOF rewrite needs a volume twice as large as `memory`.
 persistence: { size: 2Gi }
 failover: { downAfter: 10s }

@@ -5,6 +5,9 @@
 # - each server needs its own node; set `spread: preferred` for soft anti-affinity, as in the chart
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
+# No acknowledged write is lost, but a write now waits for a disk and a replica. `async` replies without
+# waiting, as the old installation did.
+profile: durable
 auth: none
 access: { master: true }
 

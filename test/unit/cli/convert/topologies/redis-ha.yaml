@@ -9,6 +9,9 @@ engine: { redis: 7.2.4-alpine, image: public.ecr.aws/docker/library/redis }
 memory: 700Mi
 resources: { proxy: { requests: { cpu: 100m } }, redis: { cpu: 200m } }
 redisConfig: { notify-keyspace-events: AKE }
+# As in the old installation, a failover can lose acknowledged writes. `durable` loses none, but does not fit
+# the converted `engine`.
+profile: async
 persistence: { size: 10Gi, appendOnly: {}, snapshots: { save: [60 1] } }
 failover: { downAfter: 5s }
 auth: { secret: { name: redis, key: auth }, sentinels: none }

@@ -13,6 +13,9 @@ resources:
   redis: { requests: { memory: 100Mi }, limits: { cpu: 400m } }
 maxmemory: 300Mi
 redisConfig: { tcp-keepalive: 0, rename-command: ["KEYS \"\""] }
+# As in the old installation, a failover can lose acknowledged writes. `durable` loses none, but does not fit
+# the converted `sentinels`.
+profile: async
 persistence: { storageClass: fast, size: 5Gi }
 writeSafety: { minReplicasToWrite: 0 }
 failover: { downAfter: 2s, failoverTimeout: 3s }

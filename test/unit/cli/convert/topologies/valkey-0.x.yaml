@@ -5,6 +5,9 @@
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 servers: 5
 engine: { valkey: 8.1.13 }
+# No acknowledged write is lost, but a write now waits for a disk and a replica. `async` replies without
+# waiting, as the old installation did.
+profile: durable
 persistence: { size: 5Gi }
 tls: { secret: { name: valkey-tls, keys: { certificate: server.crt, key: server.key } } }
 access: { master: true }

@@ -7,6 +7,9 @@ servers: 5
 engine: valkey
 memory: 2Gi
 maxmemoryPolicy: allkeys-lru
+# As in the old installation, a failover can lose acknowledged writes. `durable` loses none, but does not fit
+# the converted `maxmemoryPolicy`.
+profile: async
 persistence: { size: 20Gi, storageClass: gp3 }
 auth: { secret: { name: valkey-users, key: default }, sentinels: none }
 metrics: { exporter: true }

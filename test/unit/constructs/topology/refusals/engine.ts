@@ -8,7 +8,7 @@ export const ENGINE: readonly Refusal[] = [
     fault: 'Redis 7.0',
     props: { engine: Engine.redis('7.0.15') },
     path: ['engine', 'version'],
-    message: /must be redis 7\.2 or newer, got 7\.0\.15/,
+    message: /must be redis 7\.4 or newer, got 7\.0\.15/,
   },
   {
     fault: 'the durable profile on Redis 7.2',
@@ -26,7 +26,7 @@ export const ENGINE: readonly Refusal[] = [
     fault: 'a tag without a version',
     props: { engine: Engine.redis('latest') },
     path: ['engine', 'version'],
-    message: /must have a version number such as 7\.2\.0, got 'latest'/,
+    message: /must have a version number such as 7\.4\.0, got 'latest'/,
   },
   {
     fault: 'an image with a tag',

@@ -1,4 +1,5 @@
 import { Duration } from 'cdk8s';
+import { Profile } from '../../../../../src/index.js';
 import type { Refusal } from './refusal.js';
 
 const ms = (value: number) => Duration.millis(value);
@@ -7,7 +8,7 @@ const s = (value: number) => Duration.seconds(value);
 export const FAILOVER: readonly Refusal[] = [
   {
     fault: 'a downAfter below half a second',
-    props: { failover: { downAfter: ms(400) } },
+    props: { profile: Profile.ASYNC, failover: { downAfter: ms(400) } },
     path: ['failover', 'downAfter'],
     message: /'downAfter' must be 500 to 60000 ms, got 400 ms/,
   },
@@ -19,7 +20,7 @@ export const FAILOVER: readonly Refusal[] = [
   },
   {
     fault: 'a fraction of a millisecond',
-    props: { failover: { downAfter: ms(900.5) } },
+    props: { profile: Profile.ASYNC, failover: { downAfter: ms(900.5) } },
     path: ['failover', 'downAfter'],
     message: /got 900\.5 ms/,
   },
@@ -43,7 +44,7 @@ export const FAILOVER: readonly Refusal[] = [
   },
   {
     fault: 'a ping period beyond downAfter',
-    props: { failover: { downAfter: s(1), pollPeriods: { ping: s(2) } } },
+    props: { profile: Profile.ASYNC, failover: { downAfter: s(1), pollPeriods: { ping: s(2) } } },
     path: ['failover', 'pollPeriods', 'ping'],
     message: /500 to 1000 ms/,
   },

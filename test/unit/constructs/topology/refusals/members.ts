@@ -1,4 +1,4 @@
-import { Sentinels } from '../../../../../src/index.js';
+import { Profile, Sentinels } from '../../../../../src/index.js';
 import type { Refusal } from './refusal.js';
 
 const separate = (count: number) => Sentinels.separate({ count });
@@ -6,7 +6,7 @@ const separate = (count: number) => Sentinels.separate({ count });
 export const MEMBERS: readonly Refusal[] = [
   {
     fault: 'one server',
-    props: { servers: 1, sentinels: separate(3), writeSafety: { minReplicasToWrite: 0 } },
+    props: { servers: 1, profile: Profile.ASYNC, sentinels: separate(3), writeSafety: { minReplicasToWrite: 0 } },
     path: ['servers'],
     message:
       "'servers' must be a whole number of at least 2, got 1. Use 3, or 2 with separate Sentinels. A failover needs a replica to promote.",
@@ -26,20 +26,20 @@ export const MEMBERS: readonly Refusal[] = [
   },
   {
     fault: 'two separate Sentinels',
-    props: { sentinels: separate(2) },
+    props: { profile: Profile.ASYNC, sentinels: separate(2) },
     path: ['sentinels', 'separate', 'count'],
     message:
       "'sentinels' must be an odd number of at least 3, got 2. Use 3. A majority must survive the loss of one Sentinel",
   },
   {
     fault: 'six separate Sentinels',
-    props: { sentinels: separate(6) },
+    props: { profile: Profile.ASYNC, sentinels: separate(6) },
     path: ['sentinels', 'separate', 'count'],
     message: /got 6\. Use 7/,
   },
   {
     fault: 'one separate Sentinel',
-    props: { sentinels: separate(1) },
+    props: { profile: Profile.ASYNC, sentinels: separate(1) },
     path: ['sentinels', 'separate', 'count'],
     message: /got 1\. Use 3/,
   },

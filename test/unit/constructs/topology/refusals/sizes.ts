@@ -1,6 +1,6 @@
 import { Size } from 'cdk8s';
 import { describeBudget, memoryBudget } from '../../../../../src/constructs/server/memory-budget.js';
-import { Maxmemory, Persistence, Sentinels } from '../../../../../src/index.js';
+import { Maxmemory, Persistence, Profile, Sentinels } from '../../../../../src/index.js';
 import type { Refusal } from './refusal.js';
 
 const MIB = 2 ** 20;
@@ -64,7 +64,7 @@ export const SIZES: readonly Refusal[] = [
   },
   {
     fault: "a Sentinel's volume too small for a file system",
-    props: { sentinels: Sentinels.separate({ count: 3, size: Size.mebibytes(1) }) },
+    props: { profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3, size: Size.mebibytes(1) }) },
     path: ['sentinels', 'separate', 'size'],
     message: /at least 16Mi/,
   },

@@ -51,7 +51,7 @@ export const STRICT: readonly Refusal[] = [
   {
     fault: 'a downAfter too short for any lag',
     props: { profile: Profile.STRICT, failover: { downAfter: ms(1500) } },
-    path: ['writeSafety', 'maxLag'],
-    message: /'maxLag' to 1s and 'downAfter' to at least 2s/,
+    path: ['failover', 'downAfter'],
+    message: /at least 3 s in the strict profile, .* got 1\.5 s\. Use 3s, or set 'profile: async'/,
   },
 ];

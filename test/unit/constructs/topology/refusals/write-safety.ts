@@ -15,7 +15,7 @@ export const WRITE_SAFETY: readonly Refusal[] = [
   },
   {
     fault: 'two servers under a profile that waits for a replica',
-    props: { servers: 2, sentinels: separate(3) },
+    props: { servers: 2, profile: Profile.ASYNC, sentinels: separate(3) },
     path: ['servers'],
     message: /got 1 from the async profile\. Use at least 3 servers, or set 'writeSafety: \{ minReplicasToWrite: 0 \}'/,
   },
@@ -33,7 +33,7 @@ export const WRITE_SAFETY: readonly Refusal[] = [
   })),
   {
     fault: 'a maxLag that has no effect',
-    props: { writeSafety: { minReplicasToWrite: 0, maxLag: s(2) } },
+    props: { profile: Profile.ASYNC, writeSafety: { minReplicasToWrite: 0, maxLag: s(2) } },
     path: ['writeSafety', 'maxLag'],
     message: /must not be set while 'minReplicasToWrite' is 0/,
   },
