@@ -133,7 +133,8 @@ describe('the NetworkPolicy', () => {
 });
 
 describe('a PodMonitor', () => {
-  const { one, all } = synth({ profile: Profile.ASYNC,
+  const { one, all } = synth({
+    profile: Profile.ASYNC,
     metrics: { exporter: true, monitor: { interval: Duration.seconds(30), labels: { release: 'prometheus' } } },
   });
   const { apiVersion, metadata, spec } = one('PodMonitor', 'cache-metrics');

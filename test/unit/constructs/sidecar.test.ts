@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { sidecarText } from '../../../src/cli/client/run.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
-import { Profile, Auth, Network, RedisSentinel, type SidecarOptions, Tls } from '../../../src/index.js';
+import { Auth, Network, Profile, RedisSentinel, type SidecarOptions, Tls } from '../../../src/index.js';
 import type { PlainObject } from './synth.js';
 
 const IMAGE = 'registry.example/shop:1';

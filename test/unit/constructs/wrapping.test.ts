@@ -28,7 +28,9 @@ test("the example wrapper applies the company's rules to every pod", () => {
   }
   expect(workloads.find(({ kind }) => kind === 'StatefulSet').spec).toMatchObject({
     revisionHistoryLimit: 3,
-    template: { spec: { initContainers: [{ name: 'audit' }, { name: 'agent' }, { name: 'gateway' }, { name: 'sentinel' }] } },
+    template: {
+      spec: { initContainers: [{ name: 'audit' }, { name: 'agent' }, { name: 'gateway' }, { name: 'sentinel' }] },
+    },
   });
 });
 

@@ -124,7 +124,12 @@ describe('alerts are omitted', () => {
       { ...MONITORED, backup: { schedule: '@daily', to: 's3:bucket', continuous: true, restoreTest: 'never' } },
       ['RestoreTestTooOld'],
     ],
-    ['for the fence in the async profile', { ...RULES, profile: MONITORED.profile }, { ...RULES, profile: Profile.ASYNC }, ['Fenced']],
+    [
+      'for the fence in the async profile',
+      { ...RULES, profile: MONITORED.profile },
+      { ...RULES, profile: Profile.ASYNC },
+      ['Fenced'],
+    ],
     [
       'for volumes without persistence',
       { ...RULES, profile: Profile.ASYNC },
