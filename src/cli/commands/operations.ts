@@ -100,10 +100,11 @@ export const switchoverCommand = topologyCommand('switchover', {
 
 export const resizeCommand = topologyCommand('resize', {
   summary: 'Resizes the volumes of a running topology to match its file',
-  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--new-volumes] [--dry-run] [--yes]',
+  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--new-volumes] [--timeout DURATION] [--dry-run] [--yes]',
   notes: [
     'Kubernetes cannot change the volume size of an existing StatefulSet. This command expands the PVCs, then recreates the StatefulSet and leaves its pods running. It changes nothing else, so apply the manifests afterwards.',
     'FILE is a topology file, or the folder of its manifests. NAME is a topology in charts/. Uses your kubectl (or KUBECTL) and needs permission to get, list and patch persistentvolumeclaims, and to get, list, delete and create statefulsets.',
+    'With --new-volumes, each pod instead restarts with an empty volume, and copies the data from the master. A volume is deleted only while the topology is healthy. This also needs the permissions of status, and permission to delete persistentvolumeclaims and to create pods/eviction.',
     'The command prints the context, the namespace and the planned changes, and asks for confirmation.',
     'PVC changes are checked first with a dry run. If the command is interrupted, you can safely run it again to resume.',
   ],
@@ -114,8 +115,9 @@ export const resizeCommand = topologyCommand('resize', {
 })
   .option(
     '--new-volumes',
-    'for volumes that cannot be expanded: print the commands that replace the PVCs, instead of changing them',
+    'replace the volumes one at a time: for another storage class, a smaller size, or a class without expansion',
   )
+  .option('--timeout <DURATION>', 'with --new-volumes, how long to wait for each server; default: 30m', parseDuration)
   .option('--dry-run', 'print the planned changes, and check that the API server accepts the PVC changes')
   .addOption(YES);
 

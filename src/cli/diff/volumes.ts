@@ -52,8 +52,8 @@ function rulesOf(component: VolumeOwner): DiffRule[] {
           message: `The volume ${owner} becomes ${size} instead of ${oldSize}. ${why}`,
           advice: grows
             ? 'Expand the volumes first, which needs no downtime. Then apply the manifests'
-            : `Set \`persistence.size\` to ${oldSize}, or replace the volumes one at a time with the commands that \`resize\` prints`,
-          commands: [resize(sides)],
+            : `Set \`persistence.size\` to ${oldSize}, or replace the volumes one at a time`,
+          commands: [resize(sides, !grows)],
         };
       },
     ),
@@ -64,8 +64,8 @@ function rulesOf(component: VolumeOwner): DiffRule[] {
       (to, from, sides) => ({
         kind: 'refused',
         message: `The volume ${owner} uses ${className(to)} instead of ${className(from)}. The storage class of a volume cannot change`,
-        advice: 'Keep the storage class, or replace the volumes one at a time with the commands that `resize` prints',
-        commands: [resize(sides)],
+        advice: 'Keep the storage class, or replace the volumes one at a time',
+        commands: [resize(sides, true)],
       }),
     ),
     claimRule(
@@ -90,7 +90,8 @@ function rulesOf(component: VolumeOwner): DiffRule[] {
 }
 
 /** Describes adding or removing persistence, which requires recreating the StatefulSet. */
-function persistenceChange(hasVolume: boolean, component: VolumeOwner, { after, operand }: DiffSides): RuleFinding {
+function persistenceChange(hasVolume: boolean, component: VolumeOwner, sides: DiffSides): RuleFinding {
+  const { after, operand } = sides;
   const name = after.workload(component)?.metadata.name ?? after.name;
   const replace = `kubectl delete statefulset ${name} --cascade=orphan`;
   const apply = `kubectl apply -f ${outputFolderOf(after.name, operand)}`;
@@ -102,13 +103,11 @@ function persistenceChange(hasVolume: boolean, component: VolumeOwner, { after, 
       commands: [replace, apply],
     };
   }
-  const pods = Array.from({ length: after.workload(component)?.spec.replicas ?? 0 }, (_, i) => `${name}-${i}`);
   return {
     kind: 'refused',
     message: `Each ${OWNER_NAMES[component]} gets a volume. Kubernetes does not allow adding a persistent volume to an existing StatefulSet`,
-    advice:
-      'Delete the StatefulSet but keep its pods, and apply. Then delete the pods one at a time, and wait until `status` is healthy before each deletion',
-    commands: [replace, apply, ...pods.toReversed().map((pod) => `kubectl delete pod ${pod}`)],
+    advice: 'Delete the StatefulSet but keep its pods, apply, and let `resize` restart one pod at a time',
+    commands: [replace, apply, resize(sides, true)],
   };
 }
 
@@ -116,8 +115,8 @@ function className(name: string | undefined): string {
   return name === undefined ? "the cluster's default class" : `the class ${name}`;
 }
 
-function resize({ operand }: DiffSides): string {
-  return `cdk8s-redis-sentinel resize ${operand}`;
+function resize({ operand }: DiffSides, needsNewVolumes = false): string {
+  return `cdk8s-redis-sentinel resize ${operand}${needsNewVolumes ? ' --new-volumes' : ''}`;
 }
 
 export const VOLUMES: readonly DiffRule[] = [

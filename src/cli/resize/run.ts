@@ -5,10 +5,23 @@ import { claimsOf, storageOf, textOf } from '../diff/topology-manifest.js';
 import { outputFolderOf } from '../shared/charts.js';
 import { interruptible, type OptionsOf } from '../shared/command.js';
 import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
-import { asInvoked, Kubectl, type KubectlResult, withTargetFlags } from '../shared/kubectl.js';
-import { gitOpsToolOf, type KubeObject, type Pvc, type Workload } from '../shared/kubernetes.js';
+import { Kubectl, type KubectlResult, withTargetFlags } from '../shared/kubectl.js';
+import {
+  findObject,
+  gitOpsToolOf,
+  isServerSet,
+  type KubeObject,
+  type Pod,
+  type Pvc,
+  type Workload,
+} from '../shared/kubernetes.js';
 import { roundedSize } from '../shared/phrases.js';
-import { print, printJson, withProgress } from '../shared/terminal.js';
+import { printJson, withProgress } from '../shared/terminal.js';
+import { mountsClaim, replaceVolumes, type VolumeStep } from './replace-volumes.js';
+import { defaultClassFor } from './storage-classes.js';
+
+/** A large replica needs many minutes for its full sync. */
+const DEFAULT_TIMEOUT_MS = 1_800_000;
 
 interface ResizeOptions extends OptionsOf<typeof resizeCommand> {
   /** The topology's name or file, or the path of its manifests. */
@@ -22,12 +35,10 @@ interface ResizeOptions extends OptionsOf<typeof resizeCommand> {
 export interface ResizeResult {
   readonly topology: string;
   readonly steps: readonly Pick<ResizeStep, 'do' | 'name' | 'message'>[];
-  /** The commands that the user must still run to replace volumes. */
-  readonly byHand: readonly string[];
 }
 
 /**
- * Makes the volumes in the cluster match the manifests, so that Kubernetes accepts those manifests. No pod restarts.
+ * Makes the volumes in the cluster match the manifests, so that Kubernetes accepts those manifests.
  * @throws if a step fails or is rejected by the cluster
  */
 export async function run(operand: string, options: OptionsOf<typeof resizeCommand>): Promise<void> {
@@ -41,20 +52,18 @@ export async function run(operand: string, options: OptionsOf<typeof resizeComma
     }),
   );
   if (json) printJson({ topologies: done });
-  const status = asInvoked(withTargetFlags(options, `cdk8s-redis-sentinel status ${operand} --watch`));
-  for (const { byHand } of json ? [] : done) if (byHand.length > 0) print(replacementText(status, byHand));
-}
-
-function replacementText(status: string, commands: readonly string[]): string {
-  return `
-Run the following commands yourself, one at a time. Each deletes the volume of a server, which then copies the data from the master.
-Before each one, wait until the topology is healthy: ${status}
-  ${commands.join('\n  ')}
-Then apply the new manifests.`;
 }
 
 async function resize(topology: string, objects: readonly KubeObject[], options: ResizeOptions): Promise<ResizeResult> {
-  const { dryRun: isDryRun, yes: isConfirmed, newVolumes, signal, line, context } = options;
+  const {
+    dryRun: isDryRun,
+    yes: isConfirmed,
+    newVolumes,
+    signal,
+    line,
+    context,
+    timeout = DEFAULT_TIMEOUT_MS,
+  } = options;
   const kubectl = new Kubectl({ namespace: namespaceOf(objects, options.namespace), context });
   const wanted = (objects as readonly Workload[]).filter(
     (object) => object.kind === 'StatefulSet' && claimsOf(object).size > 0,
@@ -64,10 +73,16 @@ async function resize(topology: string, objects: readonly KubeObject[], options:
   const listing = { signal, flags: ['--show-managed-fields'] };
   const items = await kubectl.listTopology('statefulsets,persistentvolumeclaims', topology, listing);
   const sets = items.filter(({ kind }) => kind === 'StatefulSet') as Workload[];
-  const claims = items.filter(({ kind }) => kind === 'PersistentVolumeClaim') as Pvc[];
-  const { steps, byHand } = planOf(wanted, sets, claims, newVolumes);
+  const templates = wanted.flatMap((set) => [...claimsOf(set).values()]);
+  const replacing = newVolumes
+    ? {
+        pods: await kubectl.listTopology<Pod>('pods', topology, { signal }),
+        defaultClass: await defaultClassFor(templates, kubectl, signal),
+      }
+    : undefined;
+  const steps = planOf(wanted, items, replacing);
   const summaries = steps.map(({ do: kind, name, message }) => ({ do: kind, name, message }));
-  if (steps.length === 0 && byHand.length === 0) line(`${topology}: nothing to do, its volumes match the manifests`);
+  if (steps.length === 0) line(`${topology}: nothing to do, its volumes match the manifests`);
   // Dry-run all PVC patches first, so that the API server checks the storage class, quotas and permissions before
   // anything changes.
   for (const step of steps) if (step.do === 'change-claim') await change(step, kubectl, signal, true);
@@ -76,17 +91,18 @@ async function resize(topology: string, objects: readonly KubeObject[], options:
     if (isDryRun || !isConfirmed) for (const step of steps) line(`${topology}: would ${step.message}`);
     if (!isDryRun && !isConfirmed) await confirm();
   }
-  for (const step of isDryRun ? [] : steps) {
+  if (isDryRun || steps.length === 0) return { topology, steps: summaries };
+  for (const step of steps.filter((each) => each.do !== 'replace-volume')) {
     line(`${topology}: ${step.message}`);
     signal.throwIfAborted();
     if (step.do === 'change-claim') await change(step, kubectl, signal, false);
     else await replace(step, kubectl);
   }
-  if (steps.length > 0 && byHand.length === 0 && !isDryRun) {
-    const apply = `kubectl apply -f ${outputFolderOf(topology, options.operand)}`;
-    line(`Next, after synth: ${pushAdvice(sets) ?? withTargetFlags(kubectl, apply)}`);
-  }
-  return { topology, steps: summaries, byHand: byHand.map((command) => withTargetFlags(kubectl, command)) };
+  const volumes = steps.filter((step) => step.do === 'replace-volume');
+  if (volumes.length > 0) await replaceVolumes(volumes, { name: topology, kubectl }, { timeout, signal, line });
+  const apply = `kubectl apply -f ${outputFolderOf(topology, options.operand)}`;
+  line(`Next, after synth: ${pushAdvice(sets) ?? withTargetFlags(kubectl, apply)}`);
+  return { topology, steps: summaries };
 }
 
 function pushAdvice(sets: readonly Workload[]): string | undefined {
@@ -157,41 +173,36 @@ function errorText({ stderr, timedOut }: KubectlResult): string {
 }
 
 /** One change that `resize` makes in the cluster. */
-type ResizeStep = ClaimStep | SetStep;
+type ResizeStep = ClaimStep | SetStep | VolumeStep;
 type NamedStep = { readonly name: string; readonly message: string };
 /** Patches a PVC's size, labels or annotations. */
 type ClaimStep = NamedStep & { readonly do: 'change-claim'; readonly patch: string };
 /** Recreates a StatefulSet with new PVC templates, without restarting its pods. */
 type SetStep = NamedStep & { readonly do: 'replace-set'; readonly set: Workload; readonly create: readonly string[] };
 
-export interface ResizePlan {
-  readonly steps: readonly ResizeStep[];
-  /** The commands that the user must run, one at a time, to replace volumes that cannot be changed in place. */
-  readonly byHand: readonly string[];
+/** What `resize --new-volumes` also needs to know about the cluster. */
+interface Replacing {
+  readonly pods: readonly Pod[];
+  /** The name of the default StorageClass. Undefined if there is none, or if it cannot be read. */
+  readonly defaultClass?: string;
 }
 
 /**
  * Plans the remaining steps to make the volumes in the cluster match the manifests. Does no I/O.
  * - For a larger size, or new labels or annotations, the existing PVCs are patched.
- * - For a smaller size or another storage class, the plan lists commands that the user runs to replace the volumes.
+ * - With `replacing`, the volumes that have another size or storage class are replaced instead.
  *
  * In both cases the StatefulSet is recreated, because its PVC templates are immutable. No pod restarts for that.
  *
  * @param wanted the StatefulSets in the manifests that have volumes
- * @param sets the StatefulSets in the cluster
- * @param claims the PVCs in the cluster
- * @param newVolumes whether to replace the volumes even if their PVCs could be patched
+ * @param items the StatefulSets and PVCs in the cluster
  * @throws if a StatefulSet does not exist, or if the manifests add or remove one of its volumes
  */
-function planOf(
-  wanted: readonly Workload[],
-  sets: readonly Workload[],
-  claims: readonly Pvc[],
-  newVolumes = false,
-): ResizePlan {
-  const all = wanted.flatMap((set) => {
+function planOf(wanted: readonly Workload[], items: readonly KubeObject[], replacing?: Replacing): ResizeStep[] {
+  const claims = items.filter(({ kind }) => kind === 'PersistentVolumeClaim') as Pvc[];
+  return wanted.flatMap((set) => {
     const { name } = set.metadata;
-    const existing = sets.find(({ metadata }) => metadata.name === name);
+    const existing = findObject(items, { kind: 'StatefulSet', name }) as Workload | undefined;
     if (!existing) {
       throw new Error(
         `The StatefulSet ${name} does not exist. If its pods are still running, kubectl apply recreates it with the new volume settings.`,
@@ -202,40 +213,67 @@ function planOf(
       const message = oldVolumes === '' ? 'has no volumes yet' : 'has different volumes';
       throw new Error(`The StatefulSet ${name} ${message}, so there is nothing to resize. Run diff to see what to do.`);
     }
-    return [...claimsOf(set).values()].map((claim) => planOfClaim(existing, claim, claims, newVolumes));
+    return [...claimsOf(set).values()].flatMap((claim) => planOfClaim(existing, claim, claims, replacing));
   });
-  return { steps: all.flatMap(({ steps }) => steps), byHand: all.flatMap(({ byHand }) => byHand) };
 }
 
-function planOfClaim(set: Workload, wanted: Pvc, claims: readonly Pvc[], newVolumes: boolean): ResizePlan {
+function planOfClaim(set: Workload, wanted: Pvc, claims: readonly Pvc[], replacing?: Replacing): ResizeStep[] {
   const { name } = set.metadata;
   const volume = wanted.metadata.name;
   const own = claims.filter(({ metadata }) => new RegExp(`^${volume}-${name}-\\d+$`).test(metadata.name));
   const current = claimsOf(set).get(volume) as Pvc;
   const isSmaller = storageOf(wanted) < storageOf(current);
   const isClassChanged = wanted.spec.storageClassName !== current.spec.storageClassName;
-  const needsNewVolumes = newVolumes || isSmaller || isClassChanged;
-  const old = isClassChanged ? own : own.filter((claim) => !isUpToDate(claim, wanted));
+  if (!replacing && (isSmaller || isClassChanged)) {
+    throw new Error(
+      `The volumes of ${name} cannot ${isSmaller ? 'shrink' : 'change their storage class'}. Add --new-volumes to replace them one at a time.`,
+    );
+  }
   const volumeClaimTemplates = (set.spec.volumeClaimTemplates ?? []).map((each) =>
     each.metadata.name === volume ? wanted : each,
   );
   const replaced: Workload = { ...withoutServerFields(set), spec: { ...set.spec, volumeClaimTemplates } };
   const message = `replace the StatefulSet ${name} without restarting its pods`;
   const replacement = { do: 'replace-set' as const, name, message, set: replaced, create: createCommand(set) };
-  return {
-    steps: [
-      ...(needsNewVolumes ? [] : own.flatMap((claim) => changeOf(claim, wanted))),
-      ...(claimText(current) === claimText(wanted) ? [] : [replacement]),
-    ],
-    // Start with the highest ordinal, as a rolling update does.
-    byHand: needsNewVolumes ? old.map(({ metadata }) => newVolume(metadata.name, volume)).reverse() : [],
-  };
+  const setSteps = claimText(current) === claimText(wanted) ? [] : [replacement];
+  if (!replacing) return [...own.flatMap((claim) => changeOf(claim, wanted)), ...setSteps];
+  return [...setSteps, ...volumeSteps(set, wanted, own, replacing, isClassChanged)];
 }
 
-/** Whether a PVC has the size and storage class of the template `wanted`. Any class matches if `wanted` has none. */
-function isUpToDate(claim: Pvc, wanted: Pvc): boolean {
-  const { storageClassName = claim.spec.storageClassName } = wanted.spec;
-  return storageOf(claim) === storageOf(wanted) && claim.spec.storageClassName === storageClassName;
+function volumeSteps(
+  set: Workload,
+  wanted: Pvc,
+  claims: readonly Pvc[],
+  replacing: Replacing,
+  isClassChanged: boolean,
+): VolumeStep[] {
+  const {
+    metadata,
+    spec: { replicas = 1 },
+  } = set;
+  const storageClass = wanted.spec.storageClassName ?? replacing.defaultClass;
+  const isWanted = (claim: Pvc) =>
+    storageOf(claim) === storageOf(wanted) &&
+    (storageClass ?? claim.spec.storageClassName) === claim.spec.storageClassName;
+  // The highest ordinal is first, as in a rolling update. The PVCs of pods that no longer exist are kept.
+  const pods = Array.from({ length: replicas }, (_, i) => `${metadata.name}-${replicas - 1 - i}`);
+  const steps = pods.flatMap((pod): VolumeStep[] => {
+    const name = `${wanted.metadata.name}-${pod}`;
+    const step = { do: 'replace-volume', name, pod, isWanted } as const;
+    const old = claims.find((claim) => claim.metadata.name === name);
+    // If the default class is unknown, only the StatefulSet's old template shows that the class changes.
+    if (old && (old.metadata.deletionTimestamp || !isWanted(old) || (isClassChanged && storageClass === undefined))) {
+      return [{ ...step, old, message: `delete the volume ${name}, and restart ${pod} with a new one` }];
+    }
+    const running = replacing.pods.find((each) => each.metadata.name === pod);
+    return running && !mountsClaim(running, name) ? [{ ...step, message: `restart ${pod} with a volume` }] : [];
+  });
+  if (replicas === 0 || (replicas === 1 && steps.length > 0 && isServerSet(set))) {
+    throw new Error(
+      `${metadata.name} needs at least two running servers to get new volumes, because a new volume is filled from another server. ${replicas === 0 ? 'Remove `stopped`' : 'Add a server'} first.`,
+    );
+  }
+  return steps;
 }
 
 /** The step that expands a PVC and adds missing labels and annotations, or no step if the PVC is up to date. */
@@ -287,12 +325,4 @@ function createCommand({ metadata }: Workload): string[] {
   const found = own.find(({ operation }) => operation === 'Apply') ?? own[0];
   const by = `--field-manager=${found?.manager ?? 'kubectl'}`;
   return found?.operation === 'Apply' ? ['apply', '--server-side', '--force-conflicts', by] : ['create', by];
-}
-
-/**
- * Returns the command that replaces a pod's volume by deleting its PVC and then the pod. The command needs
- * `--wait=false`, because Kubernetes removes a PVC only after its pod is gone.
- */
-function newVolume(claim: string, volume: string): string {
-  return `kubectl delete pvc ${claim} --wait=false && kubectl delete pod ${claim.slice(volume.length + 1)}`;
 }

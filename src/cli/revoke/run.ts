@@ -4,6 +4,7 @@ import type { PasswordTest } from '../../contract/connection-test.js';
 import type { revokeCommand } from '../commands/operations.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
 import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
+import { evictPod } from '../shared/eviction.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import { isRolledOut, type Pod, type Workload } from '../shared/kubernetes.js';
 import { isReady } from '../shared/pod-problem.js';
@@ -80,7 +81,11 @@ async function revokeInCluster({ name, kubectl }: Target, options: RevokeOptions
     const master = await masterOf(name, kubectl);
     const next = (accepting.findLast((pod) => pod.name !== master) ?? accepting[0]) as TestedPod;
     report(`Replacing ${next.name}.`);
-    await evict(next, kubectl);
+    await evictPod(next, kubectl).catch(({ message }: Error) => {
+      throw new Error(
+        `Pod ${next.name} could not be evicted, so the password still works. Remove the cause, then run revoke again. ${message}`,
+      );
+    });
     replaced.push(next.name);
   }
 }
@@ -130,24 +135,6 @@ function masterOf(topology: string, kubectl: Kubectl): Promise<string | undefine
   return observeRunning(topology, kubectl)
     .then((pods) => findMaster(pods, '').pod.name)
     .catch(() => undefined);
-}
-
-/** Evicts a pod. Unlike a deletion, this respects the PodDisruptionBudget if a drain or a second `revoke` is running. */
-async function evict({ name, namespace, uid }: TestedPod, kubectl: Kubectl): Promise<void> {
-  const eviction = {
-    apiVersion: 'policy/v1',
-    kind: 'Eviction',
-    metadata: { name },
-    deleteOptions: { preconditions: { uid } },
-  };
-  const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`;
-  await kubectl
-    .run(['create', '--raw', path, '-f', '-'], { stdin: JSON.stringify(eviction) })
-    .catch(({ message }: Error) => {
-      throw new Error(
-        `Pod ${name} could not be evicted, so the password still works. Remove the cause, then run revoke again. ${message}`,
-      );
-    });
 }
 
 function namesOf(pods: readonly { readonly name: string }[]): string[] {

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { ANY_TOPOLOGY, type Labels, topologyOf } from '../../contract/names.js';
+import { kubectlEnvironment } from './kuberc.js';
 import type { KubeObject } from './kubernetes.js';
 
 /** The cluster and namespace that kubectl uses. */
@@ -84,7 +85,10 @@ export class Kubectl implements KubectlProps {
   /** Runs kubectl and returns its result, even if the exit code is not 0. */
   async attempt(args: readonly string[], options: RunOptions = {}): Promise<KubectlResult> {
     const { stdin, signal, timeout = this.timeout, uninterruptible = false, onLine } = options;
-    const child = spawn(this.program, [...this.targetFlags(), ...args], { detached: uninterruptible });
+    const child = spawn(this.program, [...this.targetFlags(), ...args], {
+      detached: uninterruptible,
+      env: await kubectlEnvironment(),
+    });
     const result = { stdout: '', stderr: '', timedOut: false };
     const terminate = () => child.kill('SIGTERM');
     const expire = () => {
@@ -117,7 +121,11 @@ export class Kubectl implements KubectlProps {
 
   /** Runs kubectl on this process's standard streams, without a timeout. Returns its exit status. */
   async attach(args: readonly string[]): Promise<number> {
-    return (await this.exitOf(spawn(this.program, [...this.targetFlags(), ...args], { stdio: 'inherit' }))) ?? 1;
+    const child = spawn(this.program, [...this.targetFlags(), ...args], {
+      stdio: 'inherit',
+      env: await kubectlEnvironment(),
+    });
+    return (await this.exitOf(child)) ?? 1;
   }
 
   private targetFlags(): string[] {

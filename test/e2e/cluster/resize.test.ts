@@ -1,5 +1,5 @@
 // @module-tag long
-import { spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -35,12 +35,12 @@ beforeAll(async () => {
 afterAll(() => deployment?.delete());
 
 interface Answer {
-  readonly topologies?: readonly { readonly byHand: readonly string[] }[];
+  readonly topologies?: readonly { readonly steps: readonly { readonly do: string }[] }[];
   readonly error?: { readonly message: string };
 }
 
 /** Runs `cdkrs resize`, and returns its JSON output. */
-function resize(file: string, ...words: string[]): Answer {
+function resize(file: string, ...words: string[]): Promise<Answer> {
   const call = [
     join(root, 'build/main.js'),
     'resize',
@@ -51,7 +51,9 @@ function resize(file: string, ...words: string[]): Answer {
     '--yes',
     ...words,
   ];
-  return JSON.parse(spawnSync(process.execPath, call, { encoding: 'utf8', timeout: 300_000 }).stdout) as Answer;
+  return new Promise((resolve) => {
+    execFile(process.execPath, call, { timeout: 600_000 }, (_, stdout) => resolve(JSON.parse(stdout)));
+  });
 }
 
 const uids = async () => (await deployment.pods()).map(({ metadata }) => metadata.uid).sort();
@@ -70,19 +72,15 @@ it('memory and volumes grow under load, and no write is lost', () =>
     const from = Date.now();
 
     const pods = await uids();
-    const answer = resize(file);
+    const answer = await resize(file);
     // If the cluster cannot expand volumes, each server gets a new one.
     const canGrow = answer.error === undefined;
     if (!canGrow) expect(answer.error?.message).toContain('--new-volumes');
-    const [done] = (canGrow ? answer : resize(file, '--new-volumes')).topologies ?? [];
-    expect(done?.byHand).toHaveLength(canGrow ? 0 : 3);
+    const [done] = (canGrow ? answer : await resize(file, '--new-volumes')).topologies ?? [];
+    expect(done?.steps.filter((step) => step.do === 'replace-volume')).toHaveLength(canGrow ? 0 : 3);
     await deployment.healthy(60);
-    expect(await uids()).toEqual(pods);
+    expect((await uids()).filter((uid) => pods.includes(uid))).toEqual(canGrow ? pods : []);
 
-    for (const command of done?.byHand ?? []) {
-      for (const call of command.split(' && ')) await kubectl.run(call.split(' ').slice(1), { timeout: 120_000 });
-      await deployment.healthy(180);
-    }
     await deployment.become(rendered(AFTER));
     await kubectl.run(['rollout', 'status', 'statefulset/cache', `--timeout=${ROLLED_WITHIN}s`], {
       timeout: ROLLED_WITHIN * 1000,
@@ -111,5 +109,5 @@ it('memory and volumes grow under load, and no write is lost', () =>
     // The PVCs have the requested size, and another resize has nothing to do.
     const claims = await kubectl.list<KubeObject & { spec: { resources: { requests: { storage: string } } } }>('pvc');
     expect(claims.map(({ spec }) => spec.resources.requests.storage)).toEqual(['2Gi', '2Gi', '2Gi']);
-    expect(resize(file)).toMatchObject({ topologies: [{ steps: [], byHand: [] }] });
+    expect(await resize(file)).toMatchObject({ topologies: [{ steps: [] }] });
   }));

@@ -143,17 +143,14 @@ describe('resize', () => {
   });
 
   it.each([
-    ['another storage class', 'persistence: { size: 8Gi, storageClass: fast }\n', []],
-    ['a smaller size', 'persistence: { size: 4Gi }\n', []],
-    ['--new-volumes', 'persistence: { size: 16Gi }\n', ['--new-volumes']],
-  ])('for %s keeps the PVCs and prints the commands to replace them, highest ordinal first', async (_, text, words) => {
+    ['another storage class', 'persistence: { size: 8Gi, storageClass: fast }\n'],
+    ['a smaller size', 'persistence: { size: 4Gi }\n'],
+  ])('changes nothing for %s without --new-volumes', async (_, text) => {
     const standIn = new FakeKubectl(cluster(), { 'shop.yaml': text });
-    const { status, stdout } = await standIn.run('resize', 'shop.yaml', '--yes', ...words);
-    expect(status).toBe(0);
-    expect(done(standIn).map((call) => call.split(' ')[0])).toEqual(['delete', 'apply']);
-    expect(stdout.split('\n').filter((line) => line.includes('kubectl delete'))).toEqual(
-      [2, 1, 0].map((i) => `  kubectl delete pvc data-shop-${i} --wait=false && kubectl delete pod shop-${i}`),
-    );
+    const { status, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
+    expect(status).toBe(1);
+    expect(stderr).toContain('Add --new-volumes');
+    expect(done(standIn)).toEqual([]);
   });
 
   test('prints commands that act on the cluster and namespace that it was given', async () => {
@@ -161,9 +158,6 @@ describe('resize', () => {
     const place = '--context staging -n caches';
     const words = ['resize', 'shop.yaml', '--yes', ...place.split(' ')];
     expect((await standIn.run(...words)).stdout).toContain(`kubectl apply -f dist/shop ${place}\n`);
-    const { stdout } = await standIn.run(...words, '--new-volumes');
-    expect(stdout).toContain(`status shop.yaml --watch ${place}\n`);
-    expect(stdout).toContain(`pvc data-shop-0 --wait=false ${place} && kubectl delete pod shop-0 ${place}\n`);
   });
 
   test('labels PVCs and enlarges those of separate Sentinels', async () => {

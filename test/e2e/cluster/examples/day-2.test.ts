@@ -79,11 +79,8 @@ it('the volumes move to another storage class and grow, and so does the memory',
   };
 
   edit('1Gi');
-  const printed = await shell.must(example('docs/day-2.md', '--new-volumes', WITH_TOPOLOGY_FILE), CONFIRMED);
-  for (const command of printed.match(/kubectl delete pvc .*/g) ?? []) {
-    await shell.must(command);
-    await healthy();
-  }
+  await shell.must(example('docs/day-2.md', '--new-volumes', WITH_TOPOLOGY_FILE), CONFIRMED);
+  await healthy();
   expect(await volumes('storageClassName')).toBe([storageClass, storageClass, storageClass].join(' '));
 
   edit('1Gi', 'size: 9Gi');

@@ -137,8 +137,10 @@ test('a stopped topology keeps its total volume size', () => {
   expect(textOf('memory: 1Gi', 'memory: 1Gi\nstopped: true')).not.toContain('total volume size');
 });
 
-test('the commands that add volumes replace the pods in the order of the forecast', () => {
-  expect(textOf('profile: cache', 'profile: strict')).toMatch(/delete pod \S+-2.*delete pod \S+-1.*delete pod \S+-0/);
+test('the commands that add volumes leave the restarts to resize, so pasting them cannot stop all servers', () => {
+  const text = textOf('profile: cache', 'profile: durable');
+  expect(text).toContain('resize cache.yaml --new-volumes');
+  expect(text).not.toContain('delete pod');
 });
 
 test.each([
