@@ -94,7 +94,8 @@ export const diffCommand = clusterCommand('diff', {
   summary: 'Shows what a change will do, before it is applied',
   usage: '[[OLD] NEW] [--cluster] [-n NAMESPACE] [--context CONTEXT] [--format text|markdown]',
   notes: [
-    'Gives one forecast for the whole change: which pods are replaced, in which order, and whether writes are safe. It then lists the effects on clients, volumes, guarantees and cost. If Kubernetes would reject a change, it shows what to do instead. With --cluster, it also reports objects of other applications that an apply would overwrite, and reads the keys of a generated Secret.',
+    'Gives one forecast for the whole change: which pods are replaced, in which order, and whether writes are safe. It then lists the effects on clients, volumes, guarantees and cost. If Kubernetes would reject a change, it shows what to do instead. With --cluster, it compares every object of the topology, and reports objects of other applications that an apply would overwrite.',
+    'With --cluster, the command needs permission to get each kind in the manifests, and the Secrets that the topology generates. It exits with 2 if it cannot read one. If you may create pods, it also tries them in a server-side dry run.',
     'OLD and NEW are topology files, names of topologies in charts/, or manifests. Pass manifests as a file, a folder, or - for standard input. Without OLD, NEW is compared with the last output of synth in dist/, or with the running topology (--cluster, -n or --context). Without arguments, all topologies in charts/ are compared.',
     'NEW may be a subfolder of charts/, such as charts/staging. A change that four or more topologies share is shown once; --json lists every topology.',
   ],

@@ -100,7 +100,7 @@ export const switchoverCommand = topologyCommand('switchover', {
 
 export const resizeCommand = topologyCommand('resize', {
   summary: 'Resizes the volumes of a running topology to match its file',
-  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--new-volumes] [--timeout DURATION] [--dry-run] [--yes]',
+  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--new-volumes] [--dry-run] [--yes]',
   notes: [
     'Kubernetes cannot change the volume size of an existing StatefulSet. This command expands the PVCs, then recreates the StatefulSet and leaves its pods running. It changes nothing else, so apply the manifests afterwards.',
     'FILE is a topology file, or the folder of its manifests. NAME is a topology in charts/. Uses your kubectl (or KUBECTL) and needs permission to get, list and patch persistentvolumeclaims, and to get, list, delete and create statefulsets.',

@@ -7,9 +7,10 @@ import type { ManifestFile } from '../shared/manifests.js';
 import { listed, roundedSize } from '../shared/phrases.js';
 import { CLIENTS } from './clients.js';
 import { AREAS, type DiffFinding, type DiffRule, type DiffSides, type Fact, ifBoth } from './finding.js';
+import { byName, clusterChanges, manifestChanges, type ObjectChanges } from './objects.js';
 import { PODS, podTemplateOf } from './pods.js';
 import { TOPOLOGY } from './topology.js';
-import { TopologyManifest, textOf } from './topology-manifest.js';
+import { TopologyManifest } from './topology-manifest.js';
 import { incompletePods, unusualRollouts } from './unfamiliar.js';
 import { imageWarnings, libraryChange } from './versions.js';
 import { COST, immutableFieldFindings, VOLUMES } from './volumes.js';
@@ -152,20 +153,17 @@ function seconds(milliseconds: string | undefined): string | undefined {
 /** The differences between two versions of one topology. */
 export interface Comparison {
   readonly topology: string;
-  /** Whether the topology was added, removed, changed or left unchanged. */
-  readonly change: 'new' | 'gone' | 'changed' | 'none';
+  /** Whether the topology was added, removed, changed or left unchanged. `unknown` if only unread objects may differ. */
+  readonly change: 'new' | 'gone' | 'changed' | 'none' | 'unknown';
   /** The forecast for the change as a whole. Undefined unless `change` is `changed`. */
   readonly verdict?: Verdict;
   /** The effects of the change, most severe first. */
   readonly findings: readonly DiffFinding[];
   /** The warnings about the new version's images, and about unchecked objects. Undefined if there are none. */
   readonly warnings?: readonly string[];
-  /** The added, changed and removed objects, such as `Service cache`. Empty when comparing with a live cluster. */
-  readonly objects: {
-    readonly new: readonly string[];
-    readonly changed: readonly string[];
-    readonly gone: readonly string[];
-  };
+  /** The reason why some objects of the cluster could not be read. Undefined if all were read. */
+  readonly unread?: string;
+  readonly objects: ObjectChanges;
 }
 
 export interface TopologyPair {
@@ -178,13 +176,16 @@ export interface TopologyPair {
   /** The command-line argument, such as a file name, that identifies the topology in suggested commands. */
   readonly operand: string;
   /**
-   * The cluster's objects with the names of the topology's objects. If set, `before` is from the cluster too, and `diff`
-   * compares only the fields that its rules read, because the API server returns more objects and fields than were applied.
+   * The cluster's objects with the names of the topology's objects. If set, `before` is from the cluster too.
    * @default - both versions are manifests
    */
   readonly existing?: readonly KubeObject[];
   /** The reason why `existing` may be incomplete. @default - it is complete */
-  readonly unchecked?: string;
+  readonly unread?: string;
+  /** The findings about pods that the API server refused in a dry run. @default - none */
+  readonly refusedPods?: readonly DiffFinding[];
+  /** The reason why the dry run of the pods was not possible. @default - it was possible, or not needed */
+  readonly untried?: string;
   /** The namespace and context to add to suggested commands. @default - the namespace in the manifests */
   readonly place?: KubectlProps;
 }
@@ -195,9 +196,15 @@ const ORDER = ['refused', 'danger', 'change'] as const;
 
 /** Compares two versions of a topology's manifests and describes the effects of applying the new one. */
 export function compare(pair: TopologyPair): Comparison {
-  const unchecked = pair.unchecked ? [`Not all objects were checked for name collisions: ${pair.unchecked}`] : [];
-  const all = [...imageWarnings(pair.after ?? []), ...unchecked];
-  return { ...effectsOf(pair), ...(all.length > 0 && { warnings: all }) };
+  const { unread, untried, after = [] } = pair;
+  const warnings = [
+    ...imageWarnings(after),
+    ...(unread ? [`Not all objects could be read, so other changes may be missing: ${unread}`] : []),
+    ...(untried ? [`The pods could not be tried in a dry run: ${untried}`] : []),
+  ];
+  const effects = effectsOf(pair);
+  const change = unread && effects.change === 'none' ? 'unknown' : effects.change;
+  return { ...effects, change, ...(unread && { unread }), ...(warnings.length > 0 && { warnings }) };
 }
 
 /** Reports the objects of other applications that an apply would overwrite. */
@@ -212,7 +219,7 @@ function* collisions({ after, existing }: DiffSides): Generator<DiffFinding> {
 }
 
 function effectsOf(pair: TopologyPair): Comparison {
-  const { topology, before = [], after = [], operand, existing, place } = pair;
+  const { topology, before = [], after = [], operand, existing, place, unread, refusedPods = [] } = pair;
   const name = posix.basename(topology);
   const sides = {
     before: new TopologyManifest(name, before),
@@ -220,9 +227,11 @@ function effectsOf(pair: TopologyPair): Comparison {
     operand,
     existing: existing ?? [],
   };
-  const objects = existing ? NO_OBJECTS : differences(before, after);
+  const own = after.filter(({ metadata }) => topologyOf(metadata.labels) === name);
+  const live = () => (before.length === 0 ? NO_OBJECTS : clusterChanges([...before, ...sides.existing], own, !unread));
+  const objects = existing ? live() : manifestChanges(before, after);
   if (before.length === 0 || after.length === 0) {
-    const findings = after.length === 0 ? [removed(sides.before)] : [...collisions(sides)];
+    const findings = after.length === 0 ? [removed(sides.before)] : [...collisions(sides), ...refusedPods];
     return { topology, change: after.length === 0 ? 'gone' : 'new', findings, objects };
   }
   const old = byName(before);
@@ -231,6 +240,7 @@ function effectsOf(pair: TopologyPair): Comparison {
   const rules = incomplete.length > 0 ? VOLUMES : RULES;
   const facts = [
     ...collisions(sides),
+    ...refusedPods,
     ...libraryChange(sides),
     ...incomplete,
     ...unusualRollouts(sides),
@@ -274,21 +284,6 @@ function removed(topology: TopologyManifest): DiffFinding {
 }
 
 const NO_OBJECTS = { new: [], changed: [], gone: [] };
-
-function differences(before: readonly KubeObject[], after: readonly KubeObject[]): Comparison['objects'] {
-  const [old, now] = [byName(before), byName(after)];
-  return {
-    new: [...now.keys()].filter((name) => !old.has(name)),
-    changed: [...now]
-      .filter(([name, object]) => old.has(name) && textOf(object) !== textOf(old.get(name)))
-      .map(([name]) => name),
-    gone: [...old.keys()].filter((name) => !now.has(name)),
-  };
-}
-
-function byName(objects: readonly KubeObject[]): Map<string, KubeObject> {
-  return new Map(objects.map((object) => [`${object.kind} ${object.metadata.name}`, object]));
-}
 
 /**
  * The result of applying a change as a whole:

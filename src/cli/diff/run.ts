@@ -1,14 +1,13 @@
 import { statSync } from 'node:fs';
 import { basename, extname, join, posix } from 'node:path';
-import { objectNames, topologyOf } from '../../contract/names.js';
 import { alignRow } from '../../contract/table.js';
 import { parseTopology, readTopologyText, STDIN } from '../../topology-file/load.js';
 import type { diffCommand } from '../commands/local.js';
 import { belowCharts, DIST, fileOfTopology, idOf, isFolder, isName, pathOf, writtenIds } from '../shared/charts.js';
 import { groupBy } from '../shared/collections.js';
 import { EXIT, interruptible, type OptionsOf, UsageError } from '../shared/command.js';
-import { asInvoked, Kubectl, type KubectlProps, withoutKlog } from '../shared/kubectl.js';
-import { findObject, isServerSet, type KubeObject } from '../shared/kubernetes.js';
+import { asInvoked, type KubectlProps } from '../shared/kubectl.js';
+import { isServerSet, type KubeObject } from '../shared/kubernetes.js';
 import {
   type DiffSide,
   MAX_MANIFEST_BYTES,
@@ -21,6 +20,7 @@ import {
 import { manifests, topologyManifest } from '../shared/manifests.js';
 import { clusterOf } from '../shared/target.js';
 import { colored, printResult, WIDTH, wrapped } from '../shared/terminal.js';
+import { readCluster } from './cluster.js';
 import { type Comparison, compare } from './compare.js';
 import type { DiffFinding } from './finding.js';
 
@@ -102,12 +102,10 @@ async function live(
 ): Promise<Comparison[]> {
   const found: Comparison[] = [];
   for (const [id, objects] of after) {
-    const topology = basename(id);
     const place = { namespace: namespaceOf(objects, namespace), context };
-    const before = (await fetchRunning(topology, new Kubectl(place), signal)).map(withoutNamespace);
-    const pair = { before, after: objects.map(withoutNamespace), operand: commandOperand(operand(id), id) };
-    const existing = await fetchExisting(topology, objects, place, signal);
-    found.push(compare({ ...pair, ...existing, topology: id, place }));
+    const running = await readCluster(basename(id), objects, place, signal);
+    const pair = { ...running, after: objects.map(withoutNamespace), operand: commandOperand(operand(id), id) };
+    found.push(compare({ ...pair, topology: id, place }));
   }
   return found;
 }
@@ -125,10 +123,11 @@ function commandOperand(operand: string, topology: string): string {
 }
 
 /**
- * Returns the exit code of `diff`: 0 if nothing changed, 3 if a change is dangerous or Kubernetes would reject it, and
- * 1 for any other change.
+ * Returns the exit code of `diff`: 2 if an object could not be read, 3 if a change is dangerous or Kubernetes would
+ * reject it, 1 for any other change, and otherwise 0.
  */
 function exitStatusOf(all: readonly Comparison[]): number {
+  if (all.some(({ unread }) => unread !== undefined)) return EXIT.unknown;
   if (all.some(({ findings }) => findings.some(({ kind }) => kind !== 'change'))) return EXIT.refused;
   return all.some(({ change }) => change !== 'none') ? EXIT.failed : EXIT.ok;
 }
@@ -184,38 +183,14 @@ function topologiesBelow(folder: string): DiffSide {
   return hasDuplicateNames ? readWritten(ids, folder) : topologiesIn(objectsBelow(folder));
 }
 
-/**
- * The kinds of object that are compared with the cluster. Jobs are left out because a change creates a new Job instead
- * of updating the old one. Pods are read only for their readiness.
- */
-const KINDS = ['statefulsets', 'deployments', 'services', 'configmaps', 'networkpolicies', 'pods'];
-
-/** Fetches a topology's objects from the cluster. Returns an empty array if the topology is not deployed. */
-async function fetchRunning(name: string, kubectl: Kubectl, signal?: AbortSignal): Promise<readonly KubeObject[]> {
-  const items = await kubectl.listTopology(KINDS.join(','), name, { signal });
-  // Leftover objects do not count as a topology if the servers' StatefulSet is gone.
-  return topologiesIn(items).get(name) ?? [];
-}
-
-/** Fetches the objects that have the names of a topology's objects, and the Secret that its Job with a Role generates. */
-async function fetchExisting(name: string, objects: readonly KubeObject[], place: KubectlProps, signal: AbortSignal) {
-  const secret: KubeObject = { apiVersion: 'v1', kind: 'Secret', metadata: { name: objectNames(name).secret } };
-  const own = objects.filter(({ metadata }) => topologyOf(metadata.labels) === name);
-  const wanted = findObject(own, { kind: 'Role', name: secret.metadata.name }) ? [...own, secret] : own;
-  // Unlike --namespace, this allows objects in other namespaces, such as a dashboard.
-  const items = wanted.map((one) => ({ ...one, metadata: { namespace: place.namespace, ...one.metadata } }));
-  const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
-  const args = ['get', '-f', '-', '--ignore-not-found', '-o', 'json'];
-  const { code, stdout, stderr } = await new Kubectl({ context: place.context }).attempt(args, { stdin, signal });
-  // After an unknown or forbidden kind, kubectl still prints the other objects.
-  return {
-    existing: objectsIn(stdout),
-    unchecked: code === 0 ? undefined : withoutKlog(stderr).split('\n')[0] || 'no reply',
-  };
-}
-
 const COLORS = { refused: 'red', danger: 'yellow' } as const;
-const SUMMARY = { new: 'new', gone: 'gone', changed: 'changed', none: 'no change' } as const;
+const SUMMARY = {
+  new: 'new',
+  gone: 'gone',
+  changed: 'changed',
+  none: 'no change',
+  unknown: 'not all objects could be read',
+} as const;
 /** The width of the left column, which shows a finding's severity or area. */
 const MARGIN = 12;
 
@@ -293,11 +268,18 @@ function summary(change: Comparison['change'], findings: readonly DiffFinding[])
   ].join('; ');
 }
 
-/** Lists the changed objects if no rule reported a finding. */
+/**
+ * Returns the objects that the output lists. Findings explain the changes of pods and configuration, and the objects
+ * that a feature adds or removes.
+ */
+function listedObjects(objects: Comparison['objects'], findings: readonly DiffFinding[]): Comparison['objects'] {
+  if (findings.length === 0) return objects;
+  return { new: [], changed: objects.changed.filter((name) => !/^(StatefulSet|ConfigMap|Job) /.test(name)), gone: [] };
+}
+
 function othersText(objects: Comparison['objects'], findings: readonly DiffFinding[]): string | undefined {
-  const named = [...objects.new, ...objects.changed, ...objects.gone];
-  if (findings.length > 0 || named.length === 0) return undefined;
-  return `Objects that differ: ${named.join(', ')}`;
+  const named = Object.values(listedObjects(objects, findings)).flat();
+  return named.length === 0 ? undefined : `Objects that differ: ${named.join(', ')}`;
 }
 
 function plain(text: string): string {
@@ -353,8 +335,9 @@ function withPlaceholders({
     advice: advice && text(advice),
     commands: commands?.map(command),
   });
-  // Changed objects affect the grouping only if the output lists them, which it does for a change without findings.
-  const isShown = change === 'changed' && findings.length === 0;
+  // Changed objects affect the grouping only if the output lists them.
+  const isShown = change === 'changed';
+  const shown = listedObjects(objects, findings);
   const names = (list: readonly string[]) =>
     isShown ? list.map((object) => object.replace(` ${name}`, ' NAME').replace(/-[0-9a-f]{8,}\b/, '-HASH')) : [];
   return {
@@ -362,7 +345,7 @@ function withPlaceholders({
     verdict: verdict && { ...verdict, forecast: text(verdict.forecast) },
     findings: findings.map(finding),
     warnings,
-    objects: { new: names(objects.new), changed: names(objects.changed), gone: names(objects.gone) },
+    objects: { new: names(shown.new), changed: names(shown.changed), gone: names(shown.gone) },
   };
 }
 

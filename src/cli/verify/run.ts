@@ -24,6 +24,7 @@ import { NO_MASTER, rootCauses, withTarget } from '../status/evaluation.js';
 import { leftoversIn, objectFindings, observeObjects } from '../status/objects.js';
 import { membersOf } from '../status/observe.js';
 import { podFindings } from '../status/pod-findings.js';
+import { observeRefusals, refusalFindings } from '../status/refused-pods.js';
 import { deploymentFindings, serviceFindings } from '../status/routing-findings.js';
 import { VERDICT_COLORS } from '../status/table.js';
 import { withRollout } from '../status/update-findings.js';
@@ -177,6 +178,7 @@ async function findProblems({ name: topology, kubectl }: Target, planned: readon
   const objects = await observeObjects(topology, listed, kubectl, { signal }, planned);
   const { pods, sets } = membersOf(listed);
   const findings = rootCauses([
+    ...refusalFindings(await observeRefusals(topology, objects, kubectl, { signal })),
     ...objectFindings(topology, objects),
     ...podFindings(pods, sets),
     // Skip the findings that may be due to a missing master, because the Job checks the master itself.

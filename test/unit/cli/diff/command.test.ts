@@ -47,6 +47,11 @@ test('a TypeScript chart is compared by its manifests', () => {
   expect(run(['diff', 'dist/application'])).toEqual({ status: 0, stdout: 'application: no change\n', stderr: '' });
 });
 
+const liveCluster = (items: readonly object[]) => ({
+  'get ': { out: JSON.stringify({ kind: 'List', items }) },
+  create: {},
+});
+
 describe('diff', () => {
   const BEFORE = 'memory: 1Gi\n';
   const AFTER = 'memory: 1Gi\nservers: 5\n';
@@ -125,15 +130,16 @@ describe('diff', () => {
   test("with --cluster reads the live objects in the namespace of the file, but not the user's Secret", async () => {
     const text = 'memory: 1Gi\nnamespace: caches\n';
     const items = topologyManifest(parseTopology('shop.yaml', text)).objects;
-    const standIn = new FakeKubectl({ 'get ': { out: JSON.stringify({ items }) } }, { 'shop.yaml': text });
+    const standIn = new FakeKubectl(liveCluster(items), { 'shop.yaml': text });
     expect(await standIn.run('diff', 'shop.yaml', '--cluster')).toEqual({
       status: 0,
       stdout: 'shop: no change\n',
       stderr: '',
     });
-    expect(standIn.calls.map(({ words }) => words.join(' '))).toEqual([
+    const calls = standIn.calls.map(({ words }) => words.join(' '));
+    expect(calls.filter((call) => !call.includes('--dry-run=server'))).toEqual([
       '--namespace caches get statefulsets,deployments,services,configmaps,networkpolicies,pods -l app.kubernetes.io/name=redis-sentinel -o json',
-      'get -f - --ignore-not-found -o json',
+      'get -f - --ignore-not-found --show-managed-fields -o json',
     ]);
     expect(standIn.calls[1]?.stdin).not.toContain('"kind":"Secret"');
     writeFileSync(join(standIn.folder, 'shop.yaml'), `${text}servers: 5\n`);
@@ -147,7 +153,8 @@ describe('diff', () => {
         return { ...object, metadata: { ...object.metadata, labels } };
       });
     const items = [...relabelled('other', 'shop'), ...relabelled('shop', 'redis-production')];
-    const standIn = new FakeKubectl({ 'get ': { out: JSON.stringify({ items }) } }, { 'shop.yaml': 'memory: 1Gi' });
+    const named = liveCluster(relabelled('shop', 'redis-production'))['get '];
+    const standIn = new FakeKubectl({ 'get -f': named, ...liveCluster(items) }, { 'shop.yaml': 'memory: 1Gi' });
     expect(await standIn.run('diff', 'shop.yaml', '--cluster')).toMatchObject({
       status: 0,
       stdout: 'shop: no change\n',
@@ -158,7 +165,7 @@ describe('diff', () => {
     const before = 'namespace: caches\n';
     const items = topologyManifest(parseTopology('shop.yaml', before)).objects;
     const files = { 'before.yaml': before, 'shop.yaml': `${before}profile: async\npersistence: none\n` };
-    const standIn = new FakeKubectl({ 'get ': { out: JSON.stringify({ items }) } }, files);
+    const standIn = new FakeKubectl(liveCluster(items), files);
     expect((await standIn.run('diff', 'before.yaml', 'shop.yaml')).stdout).toContain('--cascade=orphan -n caches\n');
     const { stdout } = await standIn.run('diff', 'shop.yaml', '--cluster', '--context', 'my cluster');
     expect(stdout).toContain("--cascade=orphan --context 'my cluster' -n caches\n");

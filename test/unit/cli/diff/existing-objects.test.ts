@@ -20,6 +20,7 @@ const objectOf = (kind: string, name: string, fields: object = {}, labels = {}):
 function diff(text: string, running: string | undefined, existing: readonly KubeObject[], err = '') {
   const answers = {
     'get -f': { out: listOf(existing), err, code: err ? 1 : 0 },
+    create: {},
     'get ': { out: listOf(running === undefined ? [] : objectsOf(running)) },
   };
   return new FakeKubectl(answers, { 'cache.yaml': text }).run('diff', 'cache.yaml', '--cluster');
@@ -50,7 +51,7 @@ describe('an object that an apply would overwrite', () => {
       [objectOf('Service', 'cache-master')],
       'roles "cache-auth" is forbidden\n',
     );
-    expect(stdout).toMatch(/overwrites the Service.*Not all objects were checked for name collisions: roles/s);
+    expect(stdout).toMatch(/overwrites the Service.*Not all objects could be read.*: roles/s);
   });
 });
 
@@ -61,7 +62,7 @@ test.each([
   const containers = [{ name: 'main', resources: { requests: { cpu: '1' } } }];
   const application = objectOf(kind, 'shop', { spec: { template: { spec: { containers } } } }, labels);
   const files = { 'shop.json': listOf([application, ...objectsOf('')]) };
-  const { stdout } = await new FakeKubectl({ 'get ': { out: listOf(objectsOf('')) } }, files).run(
+  const { stdout } = await new FakeKubectl({ 'get ': { out: listOf(objectsOf('')) }, create: {} }, files).run(
     'diff',
     'shop.json',
     '--cluster',

@@ -139,7 +139,7 @@ test('a stopped topology keeps its total volume size', () => {
 
 test('the commands that add volumes leave the restarts to resize, so pasting them cannot stop all servers', () => {
   const text = textOf('profile: cache', 'profile: durable');
-  expect(text).toContain('resize cache.yaml --new-volumes');
+  expect(text).toMatch(/resize \S+ --new-volumes/);
   expect(text).not.toContain('delete pod');
 });
 
