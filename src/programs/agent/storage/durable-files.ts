@@ -27,11 +27,11 @@ export function formatChecked(value: object): string {
   return `${JSON.stringify({ ...value, checksum: crc32(JSON.stringify(value)) })}\n`;
 }
 
-/** Parses the result of `formatChecked`, or JSON without a checksum. Returns undefined if the text is damaged. */
+/** Parses the result of `formatChecked`. Returns undefined if the text is damaged. */
 export function parseChecked(text: string | undefined): object | undefined {
   try {
     const { checksum, ...value } = JSON.parse(text ?? '');
-    return checksum === undefined || checksum === crc32(JSON.stringify(value)) ? value : undefined;
+    return checksum === crc32(JSON.stringify(value)) ? value : undefined;
   } catch {
     return undefined;
   }

@@ -1,7 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readStateFile, writeStateFile } from '../../../../../src/programs/agent/storage/durable-files.js';
+import {
+  formatChecked,
+  readStateFile,
+  writeStateFile,
+} from '../../../../../src/programs/agent/storage/durable-files.js';
 import { RecordFile } from '../../../../../src/programs/agent/storage/record-file.js';
 import { planSalvage } from '../../../../../src/programs/agent/storage/salvage-plan.js';
 import { stageFiles, useStagedFiles } from '../../../../../src/programs/agent/storage/staged-files.js';
@@ -29,7 +33,7 @@ describe('with an error or a power failure at any file call', { timeout: 60_000 
 
   it('a state file has the old or the new value', () =>
     checkEveryFault(
-      { state: '{"value":1}', 'state.copy': '{"value":1}' },
+      { state: formatChecked({ value: 1 }), 'state.copy': formatChecked({ value: 1 }) },
       (dir) => writeStateFile(join(dir, 'state'), { value: 2 }),
       (dir, isDone) => expect(readStateFile(join(dir, 'state'))).toBeOneOf([{ value: 2 }, { value: isDone ? 2 : 1 }]),
     ));
