@@ -41,6 +41,15 @@ const DEFINITIONS: Record<ConditionType, ConditionDefinition> = {
     description:
       "A volume or its files belong to another user, usually because the storage ignores fsGroup. The pod's server and Sentinel do not start.",
   },
+  VolumeTooNew: {
+    ...REQUIREMENTS.VolumeTooNew,
+    recreates: 'pods',
+    severity: 'critical',
+    forSeconds: 60,
+    summary: 'has a volume that a newer release has written',
+    description:
+      "A newer release has written the volume, in a format that the running release cannot read. The pod's server and Sentinel do not start.",
+  },
   VolumeShared: {
     ...REQUIREMENTS.VolumeShared,
     severity: 'critical',

@@ -11,7 +11,7 @@ import type {
 } from './agent-status.js';
 import { DATA_DIR } from './paths.js';
 import { PEER_PORT } from './ports.js';
-import type { UnmetRequirements } from './requirements.js';
+import { type UnmetRequirements, VOLUME_FORMAT } from './requirements.js';
 import {
   bytesText,
   CLIENT_LIMITS,
@@ -126,6 +126,11 @@ const CONDITIONS = {
     const { path, owner, mode, user } = unmet.access;
     const message = `User ${user} has no permission to use ${path}, which belongs to ${owner} and has mode ${mode}.`;
     return { reason: 'PermissionDenied', message };
+  },
+  VolumeTooNew({ unmet }) {
+    if (unmet?.newerFormat === undefined) return undefined;
+    const message = `The volume has format ${unmet.newerFormat}, but this release only reads format ${VOLUME_FORMAT}. No file has been changed.`;
+    return { reason: 'NewerFormat', message };
   },
   VolumeShared({ unmet }) {
     if (unmet?.otherOwner === undefined) return undefined;

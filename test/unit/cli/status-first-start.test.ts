@@ -108,7 +108,11 @@ describe('the advice to change a topology', () => {
 
   test('is added only to the conditions that keep a pod from starting', () => {
     const recreating = CONDITION_LIST.filter(([, { recreates }]) => recreates);
-    expect(recreating.map(([type]) => type).sort()).toEqual(['LauncherUnreachable', 'VolumeNotWritable']);
+    expect(recreating.map(([type]) => type).sort()).toEqual([
+      'LauncherUnreachable',
+      'VolumeNotWritable',
+      'VolumeTooNew',
+    ]);
   });
 
   test('is not added to a fix that only names a key', () => {

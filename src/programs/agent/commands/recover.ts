@@ -1,8 +1,11 @@
 import { join } from 'node:path';
+import { conditionsOf } from '../../../contract/conditions.js';
+import { REQUIREMENTS } from '../../../contract/requirements.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { keptCopies } from '../storage/disk-usage.js';
 import { deleteCopy } from '../storage/kept-copies.js';
 import { removeKeyCount } from '../storage/key-count.js';
+import { newerFormat } from '../storage/volume-format.js';
 import { describeVolume, observeAtOffset, prepareCount, readableParts } from './describe-volume.js';
 import { admit, awaitMaster, choose, endImport, restoreCopy, withdraw } from './promote.js';
 
@@ -24,6 +27,8 @@ export async function recover(settings: AgentSettings, words: readonly string[])
     delete: () => deleteKept(settings, `${operand}`),
   };
   if (!Object.hasOwn(steps, step)) throw new Error(`recover has no step '${step}'. Run 'cdkrs recover' instead.`);
+  const [refusal] = conditionsOf({ unmet: { newerFormat: await newerFormat(settings.dataDir) } });
+  if (refusal) throw new Error(`${refusal.message} ${REQUIREMENTS.VolumeTooNew.fix}`);
   return (await steps[step]?.()) ?? {};
 }
 

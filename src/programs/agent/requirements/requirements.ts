@@ -10,6 +10,7 @@ import { sentinelLink } from '../connections/sentinel-connections.js';
 import { log, type WaitTracker } from '../report/log.js';
 import { errorEvent } from '../state/events.js';
 import { AOF_DIR } from '../storage/append-only.js';
+import { newerFormat, recordFormat } from '../storage/volume-format.js';
 import { AnnouncementWatch, testHello } from './hello.js';
 import { deniedPath, linkError } from './volume.js';
 import { VolumeOwner } from './volume-owner.js';
@@ -67,14 +68,16 @@ export class Requirements {
     const folders = isInUse ? [] : [dataDir, ...this.parts.map(inVolume), join(dataDir, 'redis', AOF_DIR)];
     for (;;) {
       const access = await deniedPath(folders, STATE_FILES.map(inVolume));
-      if (!access) break;
-      await block({ access });
+      const format = access || isInUse ? undefined : await newerFormat(dataDir);
+      if (!access && !format) break;
+      await block({ access, newerFormat: format });
     }
     this.found = {};
     const onWait = (pod: string) => waiting.set('agent', `checking that ${pod} no longer uses this volume`);
     const otherOwner = isInUse ? undefined : await this.owner.claim(onWait);
     while (otherOwner !== undefined) await block({ otherOwner });
     void this.owner.defend();
+    if (!isInUse) await recordFormat(dataDir);
     if (hasServer && persistent) void this.testLinks();
   }
 

@@ -36,6 +36,7 @@ const cronJobs = (name: string, lastSuccess: number | 'gone') =>
 /** The minutes for which each condition is true before its alert fires. */
 const CONDITION_DELAYS = {
   VolumeNotWritable: 1.5,
+  VolumeTooNew: 1.5,
   VolumeShared: 1.5,
   LauncherUnreachable: 1.5,
   HelloIgnored: 1.5,
