@@ -1,4 +1,5 @@
 import { type Backup, type Catalog, type CatalogEntry, protectedCollapses } from '../../contract/backups/catalog.js';
+import { runningFolderId } from '../../contract/backups/ownership.js';
 import { alignColumns } from '../../contract/table.js';
 import type { backupsCommand } from '../commands/recovery.js';
 import { BackupJobs } from '../shared/backup-jobs.js';
@@ -14,7 +15,7 @@ export async function run(operand: string, options: OptionsOf<typeof backupsComm
   const { name, kubectl } = targetOf(operand, options);
   await interruptible(async (signal) => {
     const catalog = await withProgress(json, (report) => new BackupJobs(name, kubectl, signal, report).catalog());
-    const running = runningId((await observeMembers(name, kubectl, signal)).pods);
+    const running = runningFolderId(catalog, runningId((await observeMembers(name, kubectl, signal)).pods));
     signal.throwIfAborted();
     printResult(json, { ...catalog, running }, catalogText(catalog, running, Date.now()));
   });

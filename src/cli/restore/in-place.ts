@@ -1,4 +1,5 @@
 import { type InPlaceRequest, REPLACE_VARIABLE, SELECTOR_VARIABLE } from '../../contract/backup.js';
+import { dataSetOf } from '../../contract/backups/ownership.js';
 import type { RestoreSelector } from '../../contract/backups/selection.js';
 import { COMPONENT } from '../../contract/names.js';
 import { hasReadOnlyData, isRestoring, isSyncedStandby } from '../../contract/receiving.js';
@@ -38,7 +39,8 @@ export type InPlaceResult = PinnedSelector & { readonly running: RunningData } &
  * - the current data is backed up.
  */
 export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions): Promise<InPlaceResult> {
-  const { replace, skipDump = false } = options;
+  const { skipDump = false } = options;
+  const replace = options.replace === undefined ? undefined : dataSetOf(options.replace);
   await jobs.cronJob(jobs.names.recovery);
   const running = await observeRunningData(jobs);
   if (replace !== undefined && replace !== running.id) {

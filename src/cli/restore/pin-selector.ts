@@ -1,4 +1,5 @@
 import type { Backup, Catalog, CatalogEntry } from '../../contract/backups/catalog.js';
+import { runningFolderId } from '../../contract/backups/ownership.js';
 import {
   checkIsLatest,
   chooseBackup,
@@ -22,14 +23,15 @@ type PinnedPoint = Omit<PinnedSelector, 'data'> & Omit<DataSummary, 'name'>;
 
 /**
  * Checks the user's choice of a backup or time against the list of backups, and resolves it to an exact restore point.
- * @param running the ID of the data set that is running, or that was running when the restore started
+ * @param dataSet the ID of the data set that is running, or that was running when the restore started
  * @throws Error if the choice is not available. The message lists the alternatives.
  */
-export function pinSelector(catalog: Catalog, wanted: RestoreSelector, running?: string): PinnedSelector {
+export function pinSelector(catalog: Catalog, wanted: RestoreSelector, dataSet?: string): PinnedSelector {
   if (wanted.backup?.endsWith('.rdb')) {
     const name = `the dump ${wanted.backup}`;
     return { selector: { backup: wanted.backup }, description: name, data: { name } };
   }
+  const running = runningFolderId(catalog, dataSet);
   const entry = chooseIncarnation(catalog.incarnations, wanted, { namespace: catalog.namespace, running });
   const { selector, description, ...data } = pinPoint(entry, wanted, entry.id === running);
   return {

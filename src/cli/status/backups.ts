@@ -1,5 +1,6 @@
 import { Schedule } from '../../constructs/kube/schedule.js';
 import type { ArchiveStatus, BackupEvent } from '../../contract/backup.js';
+import { dataSetOf } from '../../contract/backups/ownership.js';
 import { parseLog } from '../../contract/log.js';
 import { COMPONENT, objectNames } from '../../contract/names.js';
 import { BACKUP_PROGRAM } from '../../contract/paths.js';
@@ -224,7 +225,7 @@ export function* backupFindings(
   const { incarnation, warnings } = backup.success;
   for (const message of warnings)
     yield { kind: 'warning', message, fix: `see cdk8s-redis-sentinel backups ${topology}` };
-  if (running !== undefined && incarnation !== running) {
+  if (running !== undefined && dataSetOf(incarnation) !== running) {
     yield {
       kind: 'warning',
       message: `the last good backup belongs to the earlier data set ${incarnation}, not to the current data`,

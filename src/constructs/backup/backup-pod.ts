@@ -13,6 +13,7 @@ import { NODE_USER, type PodTemplateProps, secretMode } from '../kube/pod-templa
 import { configMapsVolume } from '../kube/program.js';
 import { clientTlsVolume, mountsOf, type TopologySide } from '../mover/topology-side.js';
 import type { EgressTarget } from '../network/topology-network-policy.js';
+import { bytes, MIB } from '../schema/quantities.js';
 import serveRclone from './scripts/serve-rclone.sh';
 
 /** The ServiceAccount of the backup, archive and restore pods. */
@@ -78,6 +79,8 @@ export interface BackupPodProps extends PartProps, TopologySide {
   readonly images: { readonly node: string; readonly rclone: string };
   /** The resources of the container that runs the program. */
   readonly resources: ContainerResources;
+  /** The size of the parts in which rclone uploads a dump, in MiB. */
+  readonly partMebibytes: number;
   /** The names of the ConfigMaps that hold the backup program. */
   readonly program: readonly string[];
 }
@@ -115,11 +118,13 @@ export function backupContainer(
   command: string,
   { env, volumes }: TopologyAccess,
 ): ContainerSpec {
+  // Every topology has these two Services, so scaling does not change its origin.
+  const origin = props.servers && { ORIGIN_SERVICES: props.servers.slice(0, 2).join(',') };
   return container({
     name: 'backup',
     image: props.images.node,
     command: ['node', '--max-old-space-size=256', BACKUP_PROGRAM, command],
-    env: [NAMESPACE_VARIABLE, ...variables({ FOLDER: location.folder, RCLONE_SOCKET }), ...env],
+    env: [NAMESPACE_VARIABLE, ...variables({ FOLDER: location.folder, RCLONE_SOCKET, ...origin }), ...env],
     resources: props.resources,
     volumeMounts: [
       { name: 'program', mountPath: PROGRAM_DIR, readOnly: true },
@@ -137,7 +142,7 @@ export function backupPod(props: BackupPodProps, location: BackupLocation, volum
     grace: 10,
     serviceAccount: location.serviceAccount?.name ?? objectNames(props.topology).backup,
     podLabels: { ...location.serviceAccount?.podLabels, ...props.clientLabels },
-    sidecars: [rcloneSidecar(props.images.rclone, location, props)],
+    sidecars: [rcloneSidecar(location, props)],
     volumes: [configMapsVolume('program', props.program), ...volumes, ...rcloneVolumes(location, props)],
   } satisfies Partial<PodTemplateProps>;
 }
@@ -152,19 +157,44 @@ const RCLONE_SOCKET_MOUNT: VolumeMount = { name: 'rclone-socket', mountPath: SOC
 /** The mount point of the PVC, if backups are stored on a PVC instead of in a bucket. */
 export const CLAIM_DIR = '/backups';
 
-/** The rclone sidecar's resources. rclone buffers a few upload chunks of 5 MiB at a time. */
-const RCLONE_RESOURCES: ContainerResources = {
-  requests: { cpu: '100m', memory: Size.mebibytes(256) },
-  limits: { memory: Size.mebibytes(256) },
-};
+/** The limits of a multipart upload in S3. The other object stores allow at least as much. */
+const MAX_PARTS = 10_000;
+const MIN_PART_MEBIBYTES = 5;
+/** The largest `memory` with backups in a bucket. Most object stores limit an object to about 5 TB. */
+export const MAX_BUCKET_MEMORY = 4 * 2 ** 40;
+
+/** Returns the part size with which any dump can be streamed, in MiB. A dump is smaller than the server's memory. */
+export function partMebibytesFor(memory: Size): number {
+  return Math.max(MIN_PART_MEBIBYTES, Math.ceil(Math.min(bytes(memory), MAX_BUCKET_MEMORY) / MAX_PARTS / MIB));
+}
+
+/** The memory limit of rclone with the smallest parts. */
+const RCLONE_LIMIT_MEBIBYTES = 256;
+/** rclone uploads four parts while it reads a fifth, and Go's garbage collector can double that. */
+const BUFFERED_PARTS = 10;
+
+/** Returns the rclone sidecar's resources. @param mebibytes the memory request with the smallest parts */
+export function rcloneResources({ partMebibytes }: BackupPodProps, cpu: string, mebibytes: number): ContainerResources {
+  const buffers = BUFFERED_PARTS * (partMebibytes - MIN_PART_MEBIBYTES);
+  return {
+    requests: { cpu, memory: Size.mebibytes(mebibytes + buffers) },
+    limits: { memory: Size.mebibytes(RCLONE_LIMIT_MEBIBYTES + buffers) },
+  };
+}
 
 /** The rclone sidecar. It is the only container that mounts the bucket's credentials. */
-function rcloneSidecar(image: string, location: BackupLocation, props: PartProps): ContainerSpec {
+function rcloneSidecar(location: BackupLocation, props: BackupPodProps): ContainerSpec {
   return container({
     name: 'rclone',
-    image,
-    command: ['/bin/sh', `${PROGRAM_DIR}/serve-rclone.sh`, RCLONE_SOCKET, RCLONE_CONFIG_DIR],
-    resources: RCLONE_RESOURCES,
+    image: props.images.rclone,
+    command: [
+      '/bin/sh',
+      `${PROGRAM_DIR}/serve-rclone.sh`,
+      RCLONE_SOCKET,
+      RCLONE_CONFIG_DIR,
+      `${props.partMebibytes}Mi`,
+    ],
+    resources: rcloneResources(props, '100m', RCLONE_LIMIT_MEBIBYTES),
     volumeMounts: [
       { name: 'program', mountPath: PROGRAM_DIR, readOnly: true },
       RCLONE_SOCKET_MOUNT,

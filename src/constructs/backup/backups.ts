@@ -26,9 +26,11 @@ import {
   type BackupPodProps,
   backupContainer,
   backupPod,
+  partMebibytesFor,
   RCLONE_SCRIPTS,
   type ResolvedBackup,
   type ResolvedRestore,
+  rcloneResources,
   readOnlyAccess,
   sharesRemote,
 } from './backup-pod.js';
@@ -40,12 +42,12 @@ const CATCH_UP_SECONDS = 12 * 3600;
  * so the Job survives a bucket outage of ten minutes.
  */
 const RETRIES = 2;
-/** The deadline of a restore test. It is long, because the pod may have to wait for a node with enough free memory. */
+/** The shortest deadline of a restore test. The pod may have to wait for a node with enough free memory. */
 const RESTORE_TEST_TIMEOUT_SECONDS = 6 * 3600;
 /** The placeholder schedule of suspended CronJobs. Kubernetes requires a valid schedule even for those. */
 const UNUSED_SCHEDULE = '0 0 1 1 *';
 
-export interface BackupsProps extends Omit<BackupPodProps, 'program'> {
+export interface BackupsProps extends Omit<BackupPodProps, 'program' | 'partMebibytes'> {
   readonly backup?: ResolvedBackup;
   readonly restore?: ResolvedRestore;
   /** The server that restore tests load the backup into. */
@@ -67,6 +69,7 @@ export class Backups extends Construct {
     const files = { file: basename(BACKUP_PROGRAM), text: program, scripts: RCLONE_SCRIPTS };
     const pods = {
       ...props,
+      partMebibytes: partMebibytesFor(props.server.memory),
       program: addProgram(this, 'Program', props, metadata(props, names.backup, 'backup'), files),
     };
     this.addServiceAccount(props);
@@ -76,7 +79,7 @@ export class Backups extends Construct {
         template: backupTemplate(pods, backup),
       });
       this.addCronJob('RestoreTest', props, names.restoreTest, backup.restoreTest, {
-        activeDeadlineSeconds: RESTORE_TEST_TIMEOUT_SECONDS,
+        activeDeadlineSeconds: Math.max(RESTORE_TEST_TIMEOUT_SECONDS, 2 * backup.timeoutSeconds),
         template: restoreTestTemplate(pods, backup, props.server),
       });
       this.addCronJob('Recovery', props, names.recovery, undefined, {
@@ -253,11 +256,8 @@ const ARCHIVE_RESOURCES: ContainerResources = {
   requests: { cpu: '50m', memory: Size.mebibytes(192) },
   limits: { memory: Size.mebibytes(512) },
 };
-/** The resources of the rclone sidecar. It uses 129 MiB at 2,000 writes per second. */
-const ARCHIVE_RCLONE_RESOURCES: ContainerResources = {
-  requests: { cpu: '10m', memory: Size.mebibytes(160) },
-  limits: { memory: Size.mebibytes(256) },
-};
+/** The memory request of the rclone sidecar. It uses 129 MiB at 2,000 writes per second. */
+const ARCHIVE_RCLONE_MEBIBYTES = 160;
 
 /**
  * Adds the archiver: a Deployment that uploads all writes every few seconds, for point-in-time recovery. It keeps no
@@ -279,7 +279,7 @@ function addArchiver(scope: Construct, props: BackupPodProps, backup: ResolvedBa
       component: 'archive',
       sidecars: pod.sidecars.map((rclone) => ({
         ...rclone,
-        resources: resourcesSpec(ARCHIVE_RCLONE_RESOURCES),
+        resources: resourcesSpec(rcloneResources(props, '10m', ARCHIVE_RCLONE_MEBIBYTES)),
         env: variables(ARCHIVE_RCLONE_SETTINGS),
       })),
       containers: [

@@ -77,6 +77,8 @@ export interface IncarnationBackups {
   readonly folder: string;
   readonly namespace: string;
   readonly id: string;
+  /** The installation that writes to this folder (see ownership.ts). Undefined if none has claimed it. */
+  readonly origin?: string;
   /** The valid backups, newest first. */
   readonly backups: readonly Backup[];
   /** One line for each backup manifest that was ignored, with the file's name followed by the reason. */
@@ -97,6 +99,8 @@ export interface Catalog {
   readonly version: typeof CATALOG_VERSION;
   /** The namespace of the topology that listed the bucket. */
   readonly namespace: string;
+  /** The installation that listed the bucket. Undefined outside a cluster. */
+  readonly origin?: string;
   readonly incarnations: readonly CatalogEntry[];
 }
 

@@ -18,6 +18,7 @@ import { retry } from '../runtime/retry.js';
 import { type EnvironmentReader, readEnvironment, readPasswordFile } from '../runtime/settings.js';
 import { fetchArchiveStatus, serveArchive } from './archive/serve.js';
 import { findBackup, type Restorable, readCatalog } from './find.js';
+import { OwnFolder, originOf } from './own-folder.js';
 import { runRestoreJob } from './restore/job.js';
 import { loadIntoScratchServer } from './restore/load.js';
 import { testLatest, testRestore } from './restore-test.js';
@@ -83,24 +84,24 @@ const settings = <T>(build: (read: EnvironmentReader) => T) => readEnvironment(p
 /** The program's subcommands, by name. Each returns the last event to log. */
 const COMMANDS: Readonly<Record<string, () => Promise<BackupEvent>>> = {
   async take() {
-    const { root, namespace } = await openBucket();
+    const { root, namespace, own } = await openBucket();
     const { source, ...options } = settings((read) => ({
       source: readSource(read),
       topology: read.text('TOPOLOGY'),
       retention: readRetention(read),
     }));
-    await waitForSource(() => Promise.all([source.incarnation(), serverToDump(source)]));
-    return runBackup(replicaDumps(source), root, { ...options, namespace, log });
+    await waitForSource(() => Promise.all([source.incarnation(), serverToDump(source), own.origin()]));
+    return runBackup(replicaDumps(own.claimFor(source)), root, { ...options, namespace, log });
   },
 
   async list() {
-    const { root, namespace } = await openBucket();
-    const catalog = await readCatalog(root, namespace);
+    const { root, namespace, own } = await openBucket();
+    const catalog = { ...(await readCatalog(root, namespace)), origin: await waitForSource(own.origin) };
     return { event: 'listed', catalog, message: `Found ${catalog.incarnations.length} data sets.` };
   },
 
   async test() {
-    const { root, namespace } = await openBucket();
+    const { root, namespace, own } = await openBucket();
     const { server, agents, selector, allowFunctions } = settings((read) => ({
       server: { host: '127.0.0.1', port: read.port('SERVER_PORT') },
       agents: read.addresses('AGENTS'),
@@ -109,7 +110,8 @@ const COMMANDS: Readonly<Record<string, () => Promise<BackupEvent>>> = {
     }));
     const load = (backup: Restorable) => loadIntoScratchServer(backup, server, allowFunctions);
     if (selector) return testRestore(await findBackup(root, selector, { namespace }), load);
-    return testLatest(root, { namespace, id: await waitForSource(() => activeIncarnation(agents)) }, load);
+    const id = await own.find(await waitForSource(() => activeIncarnation(agents)));
+    return testLatest(root, { namespace, id }, load);
   },
 
   async restore() {
@@ -138,12 +140,13 @@ const COMMANDS: Readonly<Record<string, () => Promise<BackupEvent>>> = {
   },
 
   async archive() {
+    const { own, ...bucket } = await openBucket();
     const { port, ...options } = settings((read) => ({
-      source: readSource(read),
+      source: own.claimFor(readSource(read)),
       topology: read.text('TOPOLOGY'),
       port: read.port('PORT'),
     }));
-    await serveArchive({ ...options, ...(await openBucket()), log }, port);
+    await serveArchive({ ...options, ...bucket, log }, port);
     return { event: 'progress', message: 'The archiver has stopped.' };
   },
 
@@ -154,9 +157,13 @@ const COMMANDS: Readonly<Record<string, () => Promise<BackupEvent>>> = {
 };
 
 async function openBucket() {
-  const bucket = settings((read) => ({ root: readStore(read), namespace: read.text('NAMESPACE') }));
-  await bucket.root.ready();
-  return bucket;
+  const { root, namespace, services } = settings((read) => ({
+    root: readStore(read),
+    namespace: read.text('NAMESPACE'),
+    services: read.optional('ORIGIN_SERVICES')?.split(','),
+  }));
+  await root.ready();
+  return { root, namespace, own: new OwnFolder(root, namespace, async () => services && originOf(services)) };
 }
 
 function waitForSource<T>(operation: () => Promise<T>): Promise<T> {

@@ -20,7 +20,7 @@ export interface StoredFile {
 /** A folder in a bucket or on a volume. Every method throws an error with the remote's message if it fails. */
 export interface Store {
   within(name: string): Store;
-  /** Returns the files in the folder. A folder that does not exist is empty. */
+  /** Returns the files in the folder. A folder that does not exist is empty, but its bucket must exist. */
   list(): Promise<StoredFile[]>;
   /** Returns the names of the subfolders. */
   folders(): Promise<string[]>;
@@ -43,6 +43,8 @@ type Content = AsyncIterable<Buffer> | Iterable<Buffer>;
  * larger blocks, so that rclone wakes up less often.
  */
 const BLOCK_BYTES = 512 * 1024;
+/** Matches a remote with any quoted options, and captures the first element of its path. */
+const BUCKET = /^(?!\/)(?:[^:"']|"[^"]*"|'[^']*')+:\/*([^/]+)/;
 const START_TIMEOUT_MS = 30_000;
 const START_POLL_MS = 100;
 
@@ -104,13 +106,30 @@ export class RcloneStore implements Store {
   }
 
   private async entries(filter: object): Promise<StoredFile[]> {
+    const files = await this.listIfExists(this.folder, filter);
+    if (!files) await this.assertBucketExists();
+    return files ?? [];
+  }
+
+  private async listIfExists(fs: string, filter: object): Promise<StoredFile[] | undefined> {
     const opt = { ...filter, noModTime: true, noMimeType: true };
-    const reply = await this.call('operations/list', { fs: this.folder, remote: '', opt }).catch((error: Error) => {
-      if (error.message.includes('directory not found')) return { list: [] };
-      throw error;
+    const reply = await this.call('operations/list', { fs, remote: '', opt }).catch((error: Error) => {
+      if (!error.message.includes('directory not found')) throw error;
     });
-    const { list } = reply as { list: readonly { readonly Name: string; readonly Size: number }[] };
-    return list.map(({ Name, Size }) => ({ name: Name, bytes: Size }));
+    const { list } = (reply ?? {}) as { list?: readonly { readonly Name: string; readonly Size: number }[] };
+    return list?.map(({ Name, Size }) => ({ name: Name, bytes: Size }));
+  }
+
+  /** rclone reports a missing bucket like a missing folder. Only an object store has buckets. */
+  private async assertBucketExists(): Promise<void> {
+    const [root, bucket] = BUCKET.exec(this.folder) ?? [];
+    if (root === undefined) return;
+    const { Features } = (await this.call('operations/fsinfo', { fs: root })) as { Features: { BucketBased?: true } };
+    // Credentials that are restricted to a prefix may not list the bucket, which proves that it exists.
+    if (!Features.BucketBased || (await this.listIfExists(root, { dirsOnly: true }).catch(() => []))) return;
+    throw new Error(
+      `Cannot access ${this.folder}. The bucket ${bucket} does not exist. Create it, or correct the path.`,
+    );
   }
 
   private async call(method: string, parameters: object): Promise<object> {
@@ -199,6 +218,13 @@ export type FolderOwner = Pick<IncarnationBackups, 'namespace' | 'id'>;
 
 export const folderOf = ({ namespace, id }: FolderOwner) => `${namespace}_${id}`;
 
+export const originFileOf = (origin: string) => `origin-${origin}`;
+
+/** Returns the origin that a folder belongs to. If two copies have claimed it at the same moment, the lower one wins. */
+export function originIn(files: readonly StoredFile[]): string | undefined {
+  return files.flatMap(({ name }) => /^origin-([0-9a-f]{8})$/.exec(name)?.[1] ?? []).sort()[0];
+}
+
 /**
  * Reads all backups of a topology, grouped by data set. A new data set, with its own folder, starts each time the
  * topology is recreated.
@@ -220,7 +246,8 @@ export async function readIncarnations(root: Store): Promise<IncarnationBackups[
 export async function readIncarnation(root: Store, owner: FolderOwner): Promise<IncarnationBackups> {
   const folder = folderOf(owner);
   const store = root.within(folder);
-  const sizes = new Map((await store.list()).map(({ name, bytes }) => [name, bytes]));
+  const files = await store.list();
+  const sizes = new Map(files.map(({ name, bytes }) => [name, bytes]));
   const backups: Backup[] = [];
   const invalid: string[] = [];
   for (const file of sizes.keys()) {
@@ -236,7 +263,14 @@ export async function readIncarnation(root: Store, owner: FolderOwner): Promise<
     const test = await readSmallFile(store, testOf(name), sizes);
     backups.push({ ...manifest, tested: test === undefined ? undefined : parseTestResult(test) });
   }
-  return { folder, namespace: owner.namespace, id: owner.id, backups: backups.sort(newestFirst), invalid };
+  return {
+    folder,
+    namespace: owner.namespace,
+    id: owner.id,
+    origin: originIn(files),
+    backups: backups.sort(newestFirst),
+    invalid,
+  };
 }
 
 /**

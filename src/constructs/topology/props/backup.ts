@@ -4,6 +4,7 @@ import {
   type BackupLocation,
   type BackupServiceAccountOptions,
   CLAIM_DIR,
+  MAX_BUCKET_MEMORY,
   type ResolvedBackup,
   type ResolvedRestore,
 } from '../../backup/backup-pod.js';
@@ -11,7 +12,7 @@ import type { NetworkEgressRule } from '../../kube/objects.js';
 import { type NameOrResource, nameOf } from '../../kube/reference.js';
 import { Schedule } from '../../kube/schedule.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
-import { bytes, duration, milliseconds } from '../../schema/quantities.js';
+import { bytes, duration, milliseconds, sizeText } from '../../schema/quantities.js';
 import { hasToken } from '../../schema/tokens.js';
 import { count, flag, listOf, required, text, textsByName } from '../../schema/value-kind.js';
 import { isWithin, objectNameRules, type Violation, violation } from '../../schema/violation.js';
@@ -279,10 +280,15 @@ export function* backupRules({
   backup,
   restore,
   migrateFrom,
-}: BackupSettings & ExternalSettings): Generator<Violation> {
+  memory,
+}: BackupSettings & ExternalSettings & { readonly memory: Size }): Generator<Violation> {
   if (backup) {
     yield* scheduleRules(backup);
     yield* retentionRules(backup);
+    if (backup.claim === undefined && bytes(memory) > MAX_BUCKET_MEMORY) {
+      const message = `'memory' must be at most ${sizeText(MAX_BUCKET_MEMORY)} with backups in a bucket, got ${sizeText(bytes(memory))}. Lower it, or set 'backup.claim' to store the backups on a volume. A larger dump may exceed the bucket's largest object.`;
+      yield { path: ['backup', 'to'], message };
+    }
     yield* locationRules(backup, 'backup', 'to');
     yield* objectNameRules(['backup', 'passwordSecret'], backup.passwordSecret, 'a Secret');
   }

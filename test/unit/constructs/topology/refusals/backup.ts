@@ -1,3 +1,4 @@
+import { Size } from 'cdk8s';
 import type { Refusal } from './refusal.js';
 
 const backup = (props: object) => ({ backup: { schedule: '0 3 * * *', to: 's3:bucket', ...props } });
@@ -9,6 +10,12 @@ export const BACKUP: readonly Refusal[] = [
     props: backup({ to: 'bucket/redis' }),
     path: ['backup', 'to'],
     message: /must be an rclone path .* got 'bucket\/redis'/,
+  },
+  {
+    fault: 'more data than an object can hold',
+    props: { ...backup({}), memory: Size.tebibytes(5) },
+    path: ['backup', 'to'],
+    message: /'memory' must be at most 4Ti with backups in a bucket, got 5Ti.*'backup.claim'/,
   },
   {
     fault: 'a time without a time zone',
