@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
-import { REDIS_PORT, RELAY_MASTER_PORT } from '../../src/contract/ports.js';
 import { containersOf } from '../../test/support/rehearsal-network.js';
 import { type ReportTrial, sum, type TrialFigures } from './record.js';
 import { type System, untilHealthy } from './systems.js';
@@ -88,8 +87,7 @@ function mebibytesOf(pids: readonly number[], field: string): number {
 }
 
 async function throughput(rehearsal: Rehearsal, load: readonly string[]): Promise<TrialFigures> {
-  const { addressOf, frontPort, password = '' } = rehearsal.endpoints;
-  const port = frontPort === undefined ? REDIS_PORT : RELAY_MASTER_PORT;
+  const { addressOf, redisPort: port, password = '' } = rehearsal.endpoints;
   const args = ['-h', addressOf(await rehearsal.healthy()), '-p', `${port}`, '-a', password, '-t', 'SET,GET', '--csv'];
   try {
     const { stdout } = await promisify(execFile)('redis-benchmark', [...args, ...load], {

@@ -1,6 +1,7 @@
 import { REDIS_PORT } from '../../src/contract/ports.js';
 import { GATEWAY_SILENCE_MS } from '../../src/contract/relay.js';
 import {
+  type PeerReply,
   RELAY_WAIT_MS,
   type RelayLink,
   type RelayPort,
@@ -17,8 +18,7 @@ import { Process } from './process.js';
 import { publish, type SimulatedServer } from './server.js';
 
 const PUBLISH_BYTES = 45;
-/** The timeout of a drain, and of a request to another pod's relay, in milliseconds. */
-const REQUEST_TIMEOUT_MS = 1000;
+const DRAIN_TIMEOUT_MS = 1000;
 /** The fraction of replies at which the gateway stalls for up to `MAX_STALL_MS`, while a fault is active. */
 const STALL_SHARE = 0.002;
 const MAX_STALL_MS = 5000;
@@ -77,12 +77,19 @@ export class SimulatedRelay extends Process {
       connect: () => new SimulatedRelayLink(this),
       askPeer: (address, done) => {
         const peer = world.serverAt(address) as SimulatedServer;
-        const finish = this.onceInTime((view?: ReplicationView) => this.receive(() => done(view), undefined, life));
-        world.relays[peer.ordinal]?.connect(this.host, 'read', finish, (send) =>
-          send((reply) => {
-            const view = viewOf(peer);
-            reply(() => finish(view));
-          }),
+        const finish = this.onceInTime(
+          (reply: PeerReply = 'silent') => this.receive(() => done(reply), undefined, life),
+          engine.downAfter,
+        );
+        world.relays[peer.ordinal]?.connect(
+          this.host,
+          'read',
+          () => finish('down'),
+          (send) =>
+            send((reply) => {
+              const view = viewOf(peer);
+              reply(() => finish(view));
+            }),
         );
       },
       report: {
@@ -95,7 +102,7 @@ export class SimulatedRelay extends Process {
 
   /** Handles the agent's request to drain. `done` is also called if the request times out. */
   drain(done: () => void): void {
-    const finish = this.onceInTime(done);
+    const finish = this.onceInTime(done, DRAIN_TIMEOUT_MS);
     this.receive(() => this.logic.drain(finish), finish);
   }
 
@@ -154,9 +161,9 @@ export class SimulatedRelay extends Process {
   }
 
   /** Wraps `done` so that it runs once: at the first call, or without a value after the timeout. */
-  private onceInTime<Value>(done: (value?: Value) => void): (value?: Value) => void {
+  private onceInTime<Value>(done: (value?: Value) => void, timeoutMs: number): (value?: Value) => void {
     const finish = once(done);
-    this.events.after(REQUEST_TIMEOUT_MS, () => finish());
+    this.events.after(timeoutMs, () => finish());
     return finish;
   }
 }
@@ -186,6 +193,14 @@ class SimulatedRelaySession {
     const execute = () => request((received) => toRelay(() => this.hold(received)));
     if (this.isSuspended) this.unread.push(request);
     else this.logic.submit(() => this.isClosed || toServer(execute));
+  }
+
+  /** The simulated client sends its first request only after its admission. */
+  start(): void {}
+
+  /** Simulated reads are never refused, which gives them more chances to be stale. */
+  refuseReads(): boolean {
+    return this.held === 0;
   }
 
   suspend(isSuspended: boolean): void {

@@ -44,6 +44,8 @@ export interface PodFacts {
     readonly failoverObstacle?: Omit<Condition, 'type'>;
   };
   readonly workload?: WorkloadStatus;
+  /** The time since the gateway last refused a client because of a connection limit. */
+  readonly gatewayRefusedSecondsAgo?: number;
   readonly volume?: {
     readonly size: number;
     readonly available: number;
@@ -248,7 +250,12 @@ const CONDITIONS = {
     const list = changedUsers.map(({ name, change }) => `'${name}' ${change}`).join(', and ');
     return { reason: 'Changed', message: `Applications may be refused, because the ACL user ${list}.` };
   },
-  ClientsDisconnected({ workload }) {
+  ClientsDisconnected({ workload, gatewayRefusedSecondsAgo = Infinity }) {
+    if (gatewayRefusedSecondsAgo <= EVENT_WINDOW_SECONDS) {
+      const minutes = Math.max(1, Math.ceil(gatewayRefusedSecondsAgo / 60));
+      const message = `The gateway has refused clients in the last ${minutes} min. Raise resources.gateway.memory.`;
+      return { reason: 'gateway-limit', message };
+    }
     const age = (limit: ClientLimit) => workload?.secondsSince[limit] ?? Infinity;
     const limit = CLIENT_LIMITS.reduce((newest, other) => (age(other) < age(newest) ? other : newest));
     if (age(limit) > EVENT_WINDOW_SECONDS) return undefined;

@@ -62,3 +62,6 @@ export const CURRENT_CERTIFICATE_FILE = 'certificate';
 export const EXPORTER_DIR = '/run/redis-sentinel-exporter';
 
 export const EXPORTER_PASSWORDS = `${EXPORTER_DIR}/passwords.json`;
+
+/** The Unix socket in the pod's run directory through which the gateway connects to its Sentinel. */
+export const SENTINEL_SOCKET_FILE = 'sentinel.sock';

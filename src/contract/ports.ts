@@ -1,4 +1,4 @@
-/** The port on which clients and replicas connect to a server. */
+/** The port on which clients connect to the master. In the durable profile, the relay listens on it. */
 export const REDIS_PORT = 6379;
 
 /** The port on which clients connect to a Sentinel. */
@@ -6,7 +6,7 @@ export const SENTINEL_PORT = 26379;
 
 /**
  * The loopback ports on which the server and Sentinel listen while TLS is being turned on or off. During that time, the
- * agent listens on 6379 and 26379 and forwards connections to them. The numbers are below Linux's ephemeral port range.
+ * agent listens on their usual ports and forwards connections. The numbers are below Linux's ephemeral port range.
  */
 export const INNER_PORTS = {
   redis: { plain: 16379, tls: 16380 },
@@ -61,11 +61,14 @@ export const READ_PROXY_PORT = 8403;
 export const PROXY_STATUS_PORT = 8404;
 
 /**
- * The port for clients of the master in the durable profile. A proxy in the pod (the relay) listens on it, and delays
- * each reply until replicas have confirmed the write. On a replica, the relay closes connections to this port.
+ * The port on which the server listens in the durable profile, for the topology's own pods. In that profile, the relay
+ * listens on `REDIS_PORT`.
  */
-export const RELAY_MASTER_PORT = 6380;
-/** The gateway sidecar's port for clients that read from a replica, in the durable profile. */
+export const MEMBER_REDIS_PORT = 6380;
+/**
+ * The port for clients that read from a replica. In the durable profile, the relay listens on it. In the other profiles,
+ * each pod's Service routes it to the server.
+ */
 export const RELAY_READ_PORT = 6381;
 /**
  * The port on which Sentinel listens in the durable profile. In that profile, the gateway sidecar listens on

@@ -3,17 +3,25 @@ import type { LogEvent } from './log.js';
 /** The file in the pod's run directory that holds the `RelayAccess`. The agent rewrites it when a field changes. */
 export const RELAY_ACCESS_FILE = 'relay.json';
 
+/** The Unix socket in the pod's run directory through which the relay connects to its server. */
+export const SERVER_SOCKET_FILE = 'redis.sock';
+
 /** The settings of the relay: the durable profile's proxy, which delays replies until replicas confirm the write. */
 export interface RelayAccess {
   readonly user?: string;
   readonly password?: string;
-  /** The directory with `tls.crt` and `tls.key`. Undefined without TLS. */
+  /** The directory with `tls.crt` and `tls.key`. Undefined unless the relay connects to its peers with TLS. */
   readonly tlsDir?: string;
   /** The addresses that the topology's other servers announce. Only these replicas count when a write is confirmed. */
   readonly peers: readonly string[];
+  /**
+   * Maps other addresses that a peer may announce to its entry in `peers`. During a TLS transition, some servers announce
+   * their hostname and others their IP address.
+   */
+  readonly aliases?: Readonly<Record<string, string>>;
   /** The number of `peers` that must confirm a write before the client gets the reply. */
   readonly required: number;
-  /** How long a reply may wait for replicas to confirm the write, in milliseconds. The connection is then closed. */
+  /** How long a master without confirmations waits before it refuses reads, or counts as cut off, in milliseconds. */
   readonly timeoutMs: number;
 }
 
@@ -23,6 +31,8 @@ export const DRAIN_PATH = '/drain';
 /** The gateway's HTTP path whose response to a POST never ends, and has one byte every `GATEWAY_HEARTBEAT_MS`. */
 export const GATEWAY_HEARTBEAT_PATH = '/heartbeat';
 export const GATEWAY_HEARTBEAT_MS = 1000;
+/** The byte of a heartbeat if a connection limit has refused a client since the previous heartbeat. */
+export const REFUSAL_HEARTBEAT = '!';
 /** A gateway counts as hung after this many milliseconds without a heartbeat. */
 export const GATEWAY_SILENCE_MS = 3500;
 
@@ -40,7 +50,15 @@ export function isRelaySource(address: string): boolean {
 }
 
 /** The reasons for which the durable profile's proxy closes a client's connection without sending pending replies. */
-export const CLOSE_REASONS = ['unconfirmed', 'server-unavailable', 'role-changed', 'not-master'] as const;
+export const CLOSE_REASONS = [
+  'unconfirmed',
+  'server-unavailable',
+  'role-changed',
+  'not-master',
+  'connection-limit',
+  'no-login',
+  'not-reading',
+] as const;
 export type CloseReason = (typeof CLOSE_REASONS)[number];
 
 /**

@@ -17,3 +17,9 @@ export function checksums(files: Readonly<Record<string, string | Uint8Array>>):
     .map(([name, content]) => `${sha256(content)}  ${name}\n`)
     .join('');
 }
+
+/**
+ * The version of the ports, logins and messages that pods use between them. Raise it if old and new pods cannot work
+ * together, so that `diff` advises a restart with `stopped`. A manifest without it has version 1.
+ */
+export const PROTOCOL_VERSION = 2;

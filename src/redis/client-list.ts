@@ -22,9 +22,14 @@ export function clientsIn(text: string): ListedClient[] {
     });
 }
 
-/** Returns the IP address in a client's address, such as `[::1]:5000`. */
+/** Whether a client is connected through the Unix socket, which only the durable profile's relay uses. */
+export function isRelayed({ field }: ListedClient): boolean {
+  return field('flags').includes('U');
+}
+
+/** Returns the IP address in a client's address, such as `[::1]:5000`, or `relay` for the path of the Unix socket. */
 export function hostOf(address: string): string {
-  return address.replace(/:\d+$|[[\]]/g, '');
+  return address.startsWith('/') ? 'relay' : address.replace(/:\d+$|[[\]]/g, '');
 }
 
 /** Describes the replies that a client has not read yet. */

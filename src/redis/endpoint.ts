@@ -32,6 +32,8 @@ export type TlsConnectOptions = Pick<
 export interface Endpoint {
   readonly host: string;
   readonly port: number;
+  /** The path of a Unix socket. If it is set, `host` and `port` are not used. */
+  readonly path?: string;
   readonly password?: string;
   /**
    * The ACL user to log in as.
@@ -69,13 +71,14 @@ const READ_BUFFER = Buffer.allocUnsafe(64 * 1024);
  * Opens a TCP or TLS connection.
  * @param onData receives the data instead of the `data` event, which costs more CPU. A chunk is valid only during the call.
  */
-export function dial({ host, port, tls }: Endpoint, onData?: (chunk: Buffer) => void): Socket {
+export function dial({ host, port, path, tls }: Endpoint, onData?: (chunk: Buffer) => void): Socket {
   const callback = (length: number) => {
     onData?.(READ_BUFFER.subarray(0, length));
     return true;
   };
   const onread = onData && { buffer: READ_BUFFER, callback };
   const options = { host, port, onread, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
+  if (path !== undefined) return connectTcp({ path, onread });
   return tls ? connectTls({ ...options, ...tls }) : connectTcp(options);
 }
 
@@ -97,7 +100,8 @@ const TLS_FAILURE =
 export function outcomeOfError(error: NodeJS.ErrnoException, afterMs: number): Failure {
   if (error instanceof AggregateError) return outcomeOfAll(error.errors, afterMs);
   const { code = '', message } = error;
-  if (code === 'ECONNREFUSED') return { kind: 'refused', message, isNotListening: true };
+  // ENOENT means that a Unix socket does not exist.
+  if (code === 'ECONNREFUSED' || code === 'ENOENT') return { kind: 'refused', message, isNotListening: true };
   if (CLOSED_ERROR_CODES.includes(code)) return { kind: 'refused', message };
   if (TLS_FAILURE.test(code)) return { kind: 'untrusted', message };
   return { kind: 'silent', afterMs, message };

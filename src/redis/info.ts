@@ -157,3 +157,11 @@ export function hashesWithFieldTtls(info: Info): number {
   const counts = [...info.values()].map((value) => /,(?:subexpiry|keys_with_volatile_items)=(\d+)/.exec(value)?.[1]);
   return counts.reduce((sum, count) => sum + Number(count ?? 0), 0);
 }
+
+/**
+ * Whether a listed replica has an address to connect to. Copy tools announce no port, and a replica behind the relay
+ * is listed with the path of the Unix socket.
+ */
+export function acceptsConnections({ host, port }: ListedReplica): boolean {
+  return port > 0 && !host.startsWith('/');
+}

@@ -5,7 +5,6 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { REDIS_PORT, RELAY_MASTER_PORT } from '../../../src/contract/ports.js';
 import { connect, loginOf } from '../clients/connect.js';
 import { DISCONNECTED, kindOf } from './errors.js';
 
@@ -93,8 +92,7 @@ export class Traffic {
 
   /** Runs a program against the master. Returns its error output if it fails. */
   private async run(program: string, args: string[], input: Iterable<string> = []): Promise<string | undefined> {
-    const { addressOf, frontPort, password = '' } = this.rehearsal.endpoints;
-    const port = frontPort === undefined ? REDIS_PORT : RELAY_MASTER_PORT;
+    const { addressOf, redisPort: port, password = '' } = this.rehearsal.endpoints;
     const master = (await this.rehearsal.view.master()) ?? this.master;
     const child = spawn(program, ['-h', addressOf(master), '-p', `${port}`, '-a', password, ...args], {
       stdio: ['pipe', 'ignore', 'pipe'],

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Labels, objectNames } from '../../contract/names.js';
-import { SENTINEL_PORT } from '../../contract/ports.js';
+import { REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import { gitOpsToolOf } from '../shared/kubernetes.js';
 import type { MoverPod } from '../shared/mover-pod.js';
@@ -60,7 +60,7 @@ export async function planSwitch(
   });
   const ports = spec.ports?.map((port) => ({
     ...port,
-    targetPort: isForSentinels && port.port !== SENTINEL_PORT ? 'redis' : model.spec.ports?.[0]?.targetPort,
+    targetPort: isForSentinels && port.port !== SENTINEL_PORT ? REDIS_PORT : model.spec.ports?.[0]?.targetPort,
   }));
   const { selector } = model.spec;
   const note = { [SWITCH_ANNOTATION]: JSON.stringify({ before, selector } satisfies SwitchRecord) };

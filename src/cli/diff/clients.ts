@@ -2,7 +2,7 @@ import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
 import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import { VOLUMES } from '../../constructs/kube/container.js';
 import { INSTANCE, topologyOf } from '../../contract/names.js';
-import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
+import { RELAY_READ_PORT } from '../../contract/ports.js';
 import { containersOf, podSpecsIn, variableOf } from '../shared/kubernetes.js';
 import { type DiffRule, type DiffSides, ifBoth, type RuleFinding } from './finding.js';
 import { type TopologyManifest, textOf } from './topology-manifest.js';
@@ -52,7 +52,7 @@ export const CLIENTS: readonly DiffRule[] = [
     area: 'clients',
     field: 'agent GATEWAY_PORT',
     read: ({ isDurable }) => String(isDurable),
-    describe: (_, __, { after }) => portChange(after),
+    describe: (_, __, { after }) => relayChange(after),
   },
   variableRule('REDIS_MASTER_ADDRESS', (to, from) => {
     if (to === undefined) return `The master Service ${from} is removed. Clients that use it must connect another way`;
@@ -193,25 +193,13 @@ function withNewUsers(message: string, added: readonly string[], after: Topology
   return { message, overlap: { outcome: 'outage', message: `A workload is already bound to ${early}`, advice } };
 }
 
-function portChange(after: TopologyManifest): RuleFinding {
-  const restart = 'Restart the pods with a sidecar proxy that `bind()` did not add. It reads its ports only at startup';
+function relayChange({ isDurable }: TopologyManifest): RuleFinding {
   const overlap = { message: 'Reads from a replica can fail until all pods are replaced' };
-  if (after.isDurable) {
-    return {
-      message: `Every reply waits for a replica. Sentinels send clients to the ports ${RELAY_MASTER_PORT} and ${RELAY_READ_PORT} instead of 6379`,
-      advice: `First allow these ports in the applications' own NetworkPolicies. ${restart}`,
-      overlap,
-    };
-  }
-  const leaving = { message: 'Sentinels send clients to port 6379 again', advice: restart };
-  if (after.profile === 'strict') return { ...leaving, overlap };
+  if (!isDurable) return { message: 'Replies no longer wait for a replica', overlap };
   return {
-    ...leaving,
-    overlap: {
-      outcome: 'outage',
-      message: 'The Services no longer expose the ports of `profile: durable`, so clients cannot reach the old pods',
-      advice: 'Switch to `profile: strict` first, and wait until every pod is replaced',
-    },
+    message: 'Every reply waits for a replica',
+    advice: `If applications read from replicas, first allow port ${RELAY_READ_PORT} in their own NetworkPolicies`,
+    overlap,
   };
 }
 

@@ -350,10 +350,10 @@ function replacedSets({ before, after }: DiffSides) {
 
 function orderText(sides: DiffSides): string {
   const orders = replacedSets(sides).map((component) => {
-    const { metadata, spec } = sides.after.workload(component) as Workload;
+    const { metadata } = sides.after.workload(component) as Workload;
     const remaining = Math.min(sides.before.podsOf(component), sides.after.podsOf(component));
     const pods = Array.from({ length: remaining }, (_, i) => `${metadata.name}-${remaining - 1 - i}`);
-    return `${listed(pods)} are replaced in this order, each after the previous pod has been ready for ${spec.minReadySeconds ?? 0} s`;
+    return `${listed(pods)} are replaced in this order, each after the previous pod is ready`;
   });
   return orders.join('. ');
 }

@@ -6,6 +6,9 @@ import { DEGRADED_UPDATE_GUIDE, updateRisk } from '../status/update-findings.js'
 import type { DiffRule, DiffSides, RuleFinding } from './finding.js';
 import { type TopologyManifest, templateText, textOf } from './topology-manifest.js';
 
+/** How long a replica with little data takes to restart. See docs/evidence.md. */
+const RESTART_PAUSE = 'about 4 to 12 s';
+
 /** The rules for changes that replace, add or remove pods. */
 export const PODS: readonly DiffRule[] = [
   ...(['server', 'sentinel', 'proxy'] as const).map(
@@ -82,7 +85,7 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
   if (Number(before.setting('MIN_REPLICAS')) <= to - 2) return message;
   return {
     outcome: 'interrupted',
-    message: `${message}. Until the master is updated, writes fail while a replica restarts`,
+    message: `${message}. Until the master is updated, ${before.isDurable ? 'reads and writes stop' : 'writes fail'} while each of the ${to - 1} remaining replicas restarts: ${RESTART_PAUSE} each, plus the time to load the data`,
   };
 }
 

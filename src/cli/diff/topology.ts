@@ -4,8 +4,8 @@ import { tagOf } from '../../contract/versions/images.js';
 import { isAtLeast } from '../../contract/versions/version.js';
 import { findObject, variableOf, type Workload } from '../shared/kubernetes.js';
 import { listed } from '../shared/phrases.js';
-import { nextCommit, STAGED_FEATURES, type StagedFeature } from '../shared/stages.js';
-import { type DiffRule, ifBoth, type RuleFinding } from './finding.js';
+import { nextCommit, nextStage, STAGED_FEATURES, type StagedFeature } from '../shared/stages.js';
+import { type DiffRule, type DiffSides, ifBoth, type RuleFinding } from './finding.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** The first Redis version whose data files Valkey cannot read. */
@@ -31,6 +31,17 @@ const SETTINGS: readonly DiffRule[] = [
     field: 'image of redis',
     read: engineOf,
     describe: ifBoth(describeEngineChange),
+  },
+  {
+    area: 'topology',
+    field: 'agent PROTOCOL',
+    read: (topology) => topology.workload('server') && (topology.setting('PROTOCOL') ?? '1'),
+    describe: ifBoth((to, from) =>
+      needsDowntime(
+        `The pods use version ${to} of the protocol between them instead of version ${from}`,
+        'old and new pods cannot work together',
+      ),
+    ),
   },
   ...STAGED_FEATURES.map(stageRule),
   passwordRule('PASSWORD_FILE', 'Servers'),
@@ -81,15 +92,17 @@ function passwordRule(variable: string, owners: string): DiffRule {
 /** Creates the `diff` rule for a feature that must be turned on or off one stage at a time. */
 function stageRule(feature: StagedFeature): DiffRule {
   const { name, field, stages, guide } = feature;
-  const describe = (to: number, from: number): RuleFinding => {
+  const describe = (to: number, from: number, sides: DiffSides): RuleFinding => {
+    const [old, now] = [sides.before.workload('server'), sides.after.workload('server')] as [Workload, Workload];
     const direction = to > from ? 1 : -1;
     const message = `${name}: stage ${to} of ${stages.length - 1} (${stages[to]}) follows stage ${from} (${stages[from]})`;
-    if (to !== from + direction) {
+    const required = feature.optionalStage?.(now) === undefined ? from + direction : nextStage(feature, old, direction);
+    if (to !== from + direction && to !== required) {
       const risk = 'This skips a stage, so old and new pods, or their clients, cannot connect to each other';
-      const advice = `Commit ${stages[from + direction]} first. See ${guide}`;
+      const advice = `Commit ${stages[required]} first. See ${guide}`;
       return { message, overlap: { outcome: 'outage', message: risk, advice } };
     }
-    const next = nextCommit(feature, to, direction);
+    const next = nextCommit(feature, now, direction);
     const before = `Apply this only if \`status\` reports that stage ${from} is complete`;
     const steps = [
       ...(from > 0 && from < stages.length - 1 ? [before] : []),
@@ -104,7 +117,7 @@ function stageRule(feature: StagedFeature): DiffRule {
       const servers = topology.workload('server');
       return servers && String(feature.stageOf(servers));
     },
-    describe: ifBoth((to, from) => describe(Number(to), Number(from))),
+    describe: ifBoth((to, from, sides) => describe(Number(to), Number(from), sides)),
   };
 }
 

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { TLS_FILES } from '../../constructs/kube/pod-template.js';
-import { SENTINEL_PORT } from '../../contract/ports.js';
+import { MEMBER_REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import type { TlsConnectOptions } from '../../redis/endpoint.js';
 import { nameOf } from './addresses.js';
 import type { RehearsedManifest } from './manifest.js';
@@ -21,7 +21,10 @@ export interface RehearsalEndpoints {
   tlsOf(pod: string): RehearsalEndpoints['tls'];
   /** The name of the pod with this address or host name. */
   podAt(host: string): string | undefined;
+  /** The port on which clients connect to the master. */
   readonly redisPort: number;
+  /** The port on which the servers themselves listen. It differs from `redisPort` with `profile: durable`. */
+  readonly serverPort: number;
   readonly sentinelPort: number;
   /**
    * The port that clients use for Sentinel commands, served by the gateway sidecar. Set only with `profile: durable`.
@@ -85,11 +88,14 @@ function hasUsers(manifest: RehearsedManifest): boolean {
 
 export function portsOf(manifest: RehearsedManifest) {
   const port = (name: string, byDefault: string) => Number(manifest.declared(name, byDefault));
+  const redisPort = port('REDIS_PORT', '6379');
+  const isDurable = manifest.declared('HOLDS_REPLIES', 'no') === 'yes';
   return {
-    redisPort: port('REDIS_PORT', '6379'),
+    redisPort,
+    serverPort: isDurable ? MEMBER_REDIS_PORT : redisPort,
     sentinelPort: port('SENTINEL_PORT', '26379'),
     agentPort: port('AGENT_PORT', '8379'),
-    ...(manifest.declared('HOLDS_REPLIES', 'no') === 'yes' && { frontPort: SENTINEL_PORT }),
+    ...(isDurable && { frontPort: SENTINEL_PORT }),
   };
 }
 

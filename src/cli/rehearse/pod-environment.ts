@@ -53,7 +53,6 @@ function valueOfVariable(variable: EnvVar, container: ContainerSpec, { plan, man
     'metadata.name': plan.name,
     'metadata.namespace': manifest.namespace,
     'status.podIP': address,
-    'status.podIPs': address,
   };
   const field = variable.valueFrom.fieldRef?.fieldPath ?? '';
   const value = fields[field];

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseLog } from '../../contract/log.js';
-import { RELAY_MASTER_PORT } from '../../contract/ports.js';
 import { alignColumns, alignRow } from '../../contract/table.js';
 import type { CheckReport, VerificationEvent } from '../../contract/verification.js';
 import type { KubeObject } from '../shared/kubernetes.js';
@@ -120,9 +119,8 @@ class Scenario {
   private printConnection(master: string): void {
     const { endpoints, sentinels, folder } = this.rehearsal;
     const { masterName, user, password, sentinelPassword = password, redisPort, sentinelPort, frontPort } = endpoints;
-    // With the `durable` profile, only writes that pass through the gateway have its guarantee.
     const details = {
-      master: `${endpoints.addressOf(master)}:${frontPort ? RELAY_MASTER_PORT : redisPort}`,
+      master: `${endpoints.addressOf(master)}:${redisPort}`,
       Sentinels: sentinels.map((pod) => `${endpoints.addressOf(pod)}:${frontPort ?? sentinelPort}`).join(','),
       'master name': masterName,
       user,

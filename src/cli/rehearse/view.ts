@@ -61,7 +61,7 @@ export class RehearsalView {
   constructor(private readonly endpoints: RehearsalEndpoints) {}
 
   redis(pod: string, ...command: string[]): Promise<Reply> {
-    return this.ask(pod, this.endpoints.redisPort, command);
+    return this.ask(pod, this.endpoints.serverPort, command);
   }
 
   sentinel(pod: string, ...command: string[]): Promise<Reply> {
@@ -70,7 +70,7 @@ export class RehearsalView {
 
   /** The role that a server reports, or `down` if it does not reply in time. */
   async role(pod: string, timeoutMs = POLL_TIMEOUT_MS): Promise<Role> {
-    const reply = await this.ask(pod, this.endpoints.redisPort, ['ROLE'], timeoutMs).catch(() => undefined);
+    const reply = await this.ask(pod, this.endpoints.serverPort, ['ROLE'], timeoutMs).catch(() => undefined);
     if (reply === undefined || !isList(reply)) return 'down';
     return reply[0] === 'master' ? 'master' : 'replica';
   }

@@ -15,6 +15,8 @@ export interface StagedFeature {
   readonly guide: string;
   /** Returns the index of the stage that the servers' StatefulSet specifies. */
   stageOf(servers: Workload): number;
+  /** Returns the index of a stage that these servers may skip. @default - every stage is required */
+  optionalStage?(servers: Workload): number | undefined;
 }
 
 export const TLS_STAGES: StagedFeature = {
@@ -36,6 +38,8 @@ export const TLS_STAGES: StagedFeature = {
     // The pods are the same in `internal` and `prefer`.
     return servers.metadata.annotations?.[SUMMARY_ANNOTATION] && !readSummary(servers).client.tls ? 2 : 3;
   },
+  // The gateway gives TLS clients the servers' hostnames, so they need not wait until the Sentinels do.
+  optionalStage: (servers) => (agentVariableOf(servers, 'HOLDS_REPLIES') === 'yes' ? 2 : undefined),
 };
 
 const USER_STAGES: StagedFeature = {
@@ -49,12 +53,20 @@ const USER_STAGES: StagedFeature = {
 
 export const STAGED_FEATURES = [USER_STAGES, TLS_STAGES] as const;
 
+/** Returns the index of the next stage that `servers` must not skip. */
+export function nextStage(feature: StagedFeature, servers: Workload, direction: 1 | -1): number {
+  const next = feature.stageOf(servers) + direction;
+  return next === feature.optionalStage?.(servers) ? next + direction : next;
+}
+
 /** Describes the commit that follows a stage. `direction` is 1 to turn the feature on, and -1 to turn it off. */
-export function nextCommit(feature: StagedFeature, stage: number, direction: 1 | -1): string | undefined {
+export function nextCommit(feature: StagedFeature, servers: Workload, direction: 1 | -1): string | undefined {
   const { name, stages, applicationStage } = feature;
-  const next = stages[stage + direction];
+  const stage = feature.stageOf(servers);
+  const next = stages[nextStage(feature, servers, direction)];
   if (next === undefined) return undefined;
   if (direction === 1 && stage === applicationStage) return `once every application uses ${name}, commit ${next}`;
-  if (direction === -1 && stage === applicationStage - 1) return `once no application uses ${name}, commit ${next}`;
+  const isLastWithout = stage < applicationStage && nextStage(feature, servers, 1) >= applicationStage;
+  if (direction === -1 && isLastWithout) return `once no application uses ${name}, commit ${next}`;
   return `commit ${next}`;
 }

@@ -133,7 +133,7 @@ function untestedFinding(pod: string, error: string): Finding {
 function relayFinding(pod: string, problem: string): Finding {
   return {
     kind: 'error',
-    message: `The gateway of ${pod} serves no clients: ${problem}. The gateway is hung or unreachable, or its relay gets no confirmation from the replicas.`,
+    message: `The gateway of ${pod} serves no clients: ${problem}. The gateway is hung or unreachable.`,
     fix: `Run kubectl logs ${pod} -c gateway, and see docs/runbooks.md#redissentinelgatewaydown`,
     about: [pod],
     explains: [pod],

@@ -113,7 +113,7 @@ export function* stageFindings({ objects, pods }: Pick<Observation, 'objects' | 
     if (stage === 0 || stage === last) continue;
     const title = `${feature.name}: stage ${stage} of ${last} (${feature.stages[stage]})`;
     const blocker = rolloutBlocker(workloads) ?? agentBlocker(feature, pods);
-    const [on, off] = [nextCommit(feature, stage, 1), nextCommit(feature, stage, -1)];
+    const [on, off] = [nextCommit(feature, servers, 1), nextCommit(feature, servers, -1)];
     yield blocker === undefined
       ? {
           kind: 'warning',

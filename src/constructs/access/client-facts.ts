@@ -33,8 +33,8 @@ export interface ClientFacts {
    */
   readonly read?: string;
   /**
-   * The ports that a client's own egress NetworkPolicy must allow. The first is the master's port, and the second is
-   * Sentinel's.
+   * The ports that a client's own egress NetworkPolicy must allow. They are the master's port, Sentinel's, and the port
+   * for reads from replicas.
    */
   readonly ports: readonly number[];
   /** The labels that a client's pod needs to pass the topology's NetworkPolicy. */

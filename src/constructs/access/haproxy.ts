@@ -1,11 +1,15 @@
-import { MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
+import {
+  MASTER_PROXY_PORT,
+  PROXY_STATUS_PORT,
+  READ_PROXY_PORT,
+  REDIS_PORT,
+  RELAY_READ_PORT,
+} from '../../contract/ports.js';
 import { TLS_FILES } from '../kube/pod-template.js';
-import type { ServerPorts } from '../server/profile.js';
 
 interface BackendProps {
   /** The names of the servers' Services, by ordinal. */
   readonly servers: readonly string[];
-  readonly ports: ServerPorts;
 }
 
 export interface ProxyConfigProps extends BackendProps {
@@ -32,6 +36,9 @@ export type ProxyRole = 'master' | 'read';
 
 export const PROXY_PORTS: Record<ProxyRole, number> = { master: MASTER_PROXY_PORT, read: READ_PROXY_PORT };
 
+/** The ports of a server's Service, which are the same in every profile. */
+const SERVER_PORTS: Record<ProxyRole, number> = { master: REDIS_PORT, read: RELAY_READ_PORT };
+
 /** The memory that HAProxy needs for a busy client: a 16 KiB buffer for each direction, and the connection state. */
 export const CLIENT_BYTES = 40 * 1024;
 
@@ -48,7 +55,7 @@ export function hostVariable(ordinal: number): string {
  * negotiate TLS directly with the server.
  */
 export function proxyConfig(props: ProxyConfigProps): string {
-  const { roles, clients, ports, mayReceive } = props;
+  const { roles, clients, mayReceive } = props;
   // `scripts/follow.lua` defines which servers each backend enables.
   const backends = new Set(['master', ...roles, 'reported', ...(mayReceive ? ['receiving'] : [])]);
   const servers = (port: number) =>
@@ -70,7 +77,7 @@ export function proxyConfig(props: ProxyConfigProps): string {
     ...roles.map((role) =>
       frontend(role, ...binds(PROXY_PORTS[role]), `maxconn ${Math.floor(clients / roles.length)}`),
     ),
-    ...[...backends].map((name) => backend(name, servers(name === 'read' ? ports.read : ports.master))),
+    ...[...backends].map((name) => backend(name, servers(SERVER_PORTS[name === 'read' ? name : 'master']))),
     statusFrontend(props),
   ]);
 }
@@ -155,11 +162,11 @@ export function sidecarConfig(props: SidecarConfigProps): string {
   ]);
 }
 
-function sidecarServers(role: ProxyRole, { servers, ports, clusterDomain, tls }: SidecarConfigProps): string[] {
+function sidecarServers(role: ProxyRole, { servers, clusterDomain, tls }: SidecarConfigProps): string[] {
   return servers.map((server) => {
     const host = `${server}.${variable('NAMESPACE')}.svc.${clusterDomain}`;
     // The trailing dot skips the DNS search domains.
-    const address = quoted(`${host}.:${ports[role]}`);
+    const address = quoted(`${host}.:${SERVER_PORTS[role]}`);
     return [server, address, 'init-addr libc,none', ...(tls ? tlsOptions(host, tls) : [])].join(' ');
   });
 }

@@ -4,11 +4,10 @@ import { type Component, type Labels, objectNames, POD_NAME_LABEL, selector, TOP
 import {
   AGENT_PORT,
   EXTERNAL_FRONT_PORT,
-  GATEWAY_PORT,
+  MEMBER_REDIS_PORT,
   MEMBER_SENTINEL_PORT,
   PEER_PORT,
   REDIS_PORT,
-  RELAY_MASTER_PORT,
   RELAY_READ_PORT,
   ROLE_PORT,
   SENTINEL_PORT,
@@ -19,30 +18,28 @@ import type { Listener } from '../network/topology-network-policy.js';
 import type { Profile } from '../server/profile.js';
 
 /**
- * The ports that the Services can have.
- *
- * The entries `master` and `members` refer to their `targetPort` by name, because the pods' port numbers differ between
- * the `strict` and `durable` profiles. The name reaches both old and new pods while a profile change rolls out.
+ * The ports that the Services can have. Clients' ports route to the same number. The members' ports route by name to the
+ * server and Sentinel themselves, so they reach the pods of both profiles while a profile change rolls out.
  */
 export const SERVICE_PORTS = {
-  redis: { name: 'redis', port: REDIS_PORT, targetPort: 'redis' },
-  sentinel: { name: 'sentinel', port: SENTINEL_PORT, targetPort: 'sentinel' },
+  redis: { name: 'redis', port: REDIS_PORT, targetPort: REDIS_PORT },
+  sentinel: { name: 'sentinel', port: SENTINEL_PORT, targetPort: SENTINEL_PORT },
   agent: { name: 'agent', port: AGENT_PORT, targetPort: 'agent' },
   role: { name: 'role', port: ROLE_PORT, targetPort: 'role' },
   peer: { name: 'peer', port: PEER_PORT, targetPort: 'peer' },
-  server: { name: 'redis', port: REDIS_PORT, targetPort: REDIS_PORT },
-  front: { name: 'sentinel', port: SENTINEL_PORT, targetPort: SENTINEL_PORT },
-  master: { name: 'master', port: RELAY_MASTER_PORT, targetPort: 'redis' },
-  read: { name: 'read', port: RELAY_READ_PORT, targetPort: RELAY_READ_PORT },
-  members: { name: 'members', port: MEMBER_SENTINEL_PORT, targetPort: 'sentinel' },
+  memberRedis: { name: 'member-redis', port: MEMBER_REDIS_PORT, targetPort: 'server' },
+  memberSentinel: { name: 'member-sentinel', port: MEMBER_SENTINEL_PORT, targetPort: 'sentinel' },
 } satisfies Record<string, ServicePort>;
 
-/** Returns the ports of each server's Service. */
-export function serverServicePorts(profile: Profile, hasSeparateSentinels: boolean): (keyof typeof SERVICE_PORTS)[] {
-  const { strict, holdsReplies } = profile.values;
-  const relayPorts = holdsReplies ? (['read'] as const) : [];
-  if (strict) return ['server', 'role', 'front', 'agent', 'peer', 'master', 'members', ...relayPorts];
-  return ['redis', 'role', ...(hasSeparateSentinels ? [] : ['sentinel' as const]), 'agent', 'peer'];
+/** Returns the ports of each server's Service. They are the same in every profile, so clients need not know the profile. */
+export function serverServicePorts(profile: Profile, hasSeparateSentinels: boolean): ServicePort[] {
+  const { redis, role, sentinel, agent, peer, memberRedis, memberSentinel } = SERVICE_PORTS;
+  const read = {
+    name: 'read',
+    port: RELAY_READ_PORT,
+    targetPort: profile.values.holdsReplies ? RELAY_READ_PORT : REDIS_PORT,
+  };
+  return [redis, read, role, agent, peer, memberRedis, ...(hasSeparateSentinels ? [] : [sentinel, memberSentinel])];
 }
 
 /** Selects the same pods as `selector()`. Some admission policies refuse two Services with equal selectors. */
@@ -56,7 +53,7 @@ export interface PodServicesProps extends PartProps {
   readonly pods: readonly string[];
   /** The name of the StatefulSet's headless Service. */
   readonly headless: string;
-  readonly ports: readonly (keyof typeof SERVICE_PORTS)[];
+  readonly ports: readonly ServicePort[];
 }
 
 /**
@@ -69,7 +66,7 @@ export interface PodServicesProps extends PartProps {
 export class PodServices extends Construct {
   constructor(scope: Construct, id: string, props: PodServicesProps) {
     super(scope, id);
-    const ports = props.ports.map((port) => SERVICE_PORTS[port]);
+    const { ports } = props;
     for (const pod of props.pods) {
       addService(this, pod, metadata(props, pod, props.component), {
         publishNotReadyAddresses: true,
@@ -129,10 +126,7 @@ export class ClientService extends TopologyService {
   }
 }
 
-export const EXTERNAL_LISTENERS: readonly Listener[] = [
-  { port: EXTERNAL_FRONT_PORT, audience: ['clients'] },
-  { port: GATEWAY_PORT, audience: ['metrics'] },
-];
+export const EXTERNAL_LISTENERS: readonly Listener[] = [{ port: EXTERNAL_FRONT_PORT, audience: ['clients'] }];
 
 export interface ExternalServicesProps extends PartProps {
   readonly external: ExternalAccessOptions;
@@ -177,7 +171,7 @@ function portsOf(pod: string, { external, servers, sentinels, holdsReplies }: Ex
     Math.max(servers.indexOf(pod), sentinels.indexOf(pod)),
   );
   const serverPorts = [
-    { name: 'redis', port: server, targetPort: 'redis' },
+    { name: 'redis', port: server, targetPort: REDIS_PORT },
     ...(holdsReplies ? [{ name: 'read', port: read, targetPort: RELAY_READ_PORT }] : []),
   ];
   return [

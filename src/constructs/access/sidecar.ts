@@ -12,7 +12,6 @@ import type { PodOptions } from '../kube/pod-options.js';
 import { HAPROXY_USER, TLS_FILES, withCpuLimit } from '../kube/pod-template.js';
 import { type NameOrResource, nameOf } from '../kube/reference.js';
 import { bytes } from '../schema/quantities.js';
-import { type Profile, serverPortsOf } from '../server/profile.js';
 import type { TlsClients } from '../tls/tls.js';
 import type { ClientFacts } from './client-facts.js';
 import { CLIENT_BYTES, SIDECAR_TLS_DIRS, type SidecarVariables, sidecarConfig } from './haproxy.js';
@@ -24,7 +23,6 @@ export interface SidecarSettings {
   readonly namespace?: string;
   readonly clusterDomain: string;
   readonly servers: number;
-  readonly profile?: Profile;
   readonly images: { readonly haproxy: string };
   readonly pod: PodOptions;
   readonly defaultCpuLimit?: string;
@@ -95,7 +93,6 @@ export class Sidecar {
     this.configMapName = applicationConfig ?? names.sidecar;
     const config = sidecarConfig({
       servers: Array.from({ length: servers + SPARE_SERVERS }, (_, ordinal) => names.server(ordinal)),
-      ports: serverPortsOf(settings),
       clusterDomain,
       tls: this.facts.tls && { hasCertificate: this.facts.tls.clients === 'required' },
     });

@@ -3,16 +3,21 @@
 import type { AgentFacts, AuthFacts } from './environment.js';
 
 /** The settings that decide which lines the templates have. */
-export type TemplateFacts = Pick<AgentFacts, 'masterName' | 'quorum' | 'auth' | 'tls'>;
+export type TemplateFacts = Pick<AgentFacts, 'masterName' | 'quorum' | 'auth' | 'tls' | 'holdsReplies'>;
 
 const HEADER = '# The agent fills in the placeholders at each start. Passwords come from the mounted Secrets.';
+const RELAY_SOCKET = [
+  '# Clients connect to the relay, which uses this socket.',
+  'unixsocket <relay-socket>',
+  'unixsocketperm 600',
+];
 const TLS_AUTH_CLIENTS = { none: 'no', optional: 'optional', required: 'yes' } as const;
 
 /**
  * Returns the template for `redis.conf`.
  * @param settings The directives that are the same in every pod, from `RedisConfig`.
  */
-export function redisTemplate({ auth, tls }: TemplateFacts, settings: string): string {
+export function redisTemplate({ auth, tls, holdsReplies }: TemplateFacts, settings: string): string {
   return paragraphs(
     [
       HEADER,
@@ -23,6 +28,7 @@ export function redisTemplate({ auth, tls }: TemplateFacts, settings: string): s
     ],
     [
       ...listenLines(tls),
+      ...(holdsReplies ? RELAY_SOCKET : []),
       'replica-announce-ip <own-address>',
       'replica-announce-port <announced-port>',
       'dir <data-directory>',
@@ -55,6 +61,9 @@ export function sentinelTemplate({ masterName, quorum, auth, tls }: TemplateFact
     [
       HEADER,
       ...listenLines(tls),
+      '# If the pod has a gateway, it connects to this socket.',
+      'unixsocket <gateway-socket>',
+      'unixsocketperm 600',
       'dir <data-directory>',
       'sentinel myid <sentinel-id>',
       'sentinel announce-ip <own-address>',

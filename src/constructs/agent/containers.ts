@@ -1,5 +1,16 @@
 import { CONFIG_DIR, DATA_DIR, EXPORTER_PASSWORDS, RUN_DIR } from '../../contract/paths.js';
-import { AGENT_PORT, EXPORTER_PORT, PEER_PORT, REDIS_PORT, ROLE_PORT } from '../../contract/ports.js';
+import {
+  AGENT_PORT,
+  EXPORTER_PORT,
+  GATEWAY_PORT,
+  MEMBER_REDIS_PORT,
+  MEMBER_SENTINEL_PORT,
+  PEER_PORT,
+  REDIS_PORT,
+  RELAY_READ_PORT,
+  ROLE_PORT,
+  SENTINEL_PORT,
+} from '../../contract/ports.js';
 import { type ContainerResources, container, livenessProbe, memberMounts, variables } from '../kube/container.js';
 import type { ContainerSpec, Probe } from '../kube/pod.js';
 import type { Listener } from '../network/topology-network-policy.js';
@@ -37,7 +48,11 @@ export function engineContainer(
     env: variables({ ENGINE: engine, RUN_DIR, DATA_DIR, GRACE: grace / 1000 }),
     // With TLS, the engine connects to host names and blocks while it resolves them, so it must not depend on DNS.
     volumeMounts: memberMounts(['config', 'data', 'run', ...(tls ? (['hosts'] as const) : [])]),
-    ports: [part === 'redis' ? serverPort(facts) : { name: 'sentinel', containerPort: facts.sentinelPort }],
+    ports: [
+      part === 'redis'
+        ? { name: 'server', containerPort: facts.serverPort }
+        : { name: 'sentinel', containerPort: facts.sentinelPort },
+    ],
     readinessProbe: {
       httpGet: { path: `/readyz?of=${part}`, port: AGENT_PORT },
       periodSeconds: 5,
@@ -50,12 +65,17 @@ export function engineContainer(
 }
 
 /**
- * Returns the server's container port. The name `redis` always denotes the port that clients connect to. In the durable
- * profile, that port is on the gateway, so the server's own port is named `server`.
+ * The ports of the server, Sentinel and the gateway, and the peers that may connect to each. They are the same in every
+ * profile, because pods of two profiles run side by side while the profile changes.
  */
-function serverPort({ holdsReplies }: AgentFacts) {
-  return { name: holdsReplies ? 'server' : 'redis', containerPort: REDIS_PORT };
-}
+export const ENGINE_LISTENERS: readonly Listener[] = [
+  { port: REDIS_PORT, audience: ['members', 'proxies', 'clients'] },
+  { port: RELAY_READ_PORT, audience: ['members', 'proxies', 'clients'] },
+  { port: SENTINEL_PORT, audience: ['members', 'clients'] },
+  { port: MEMBER_REDIS_PORT, audience: ['members', 'feeders'] },
+  { port: MEMBER_SENTINEL_PORT, audience: ['members', 'feeders'] },
+  { port: GATEWAY_PORT, audience: ['metrics'] },
+];
 
 /** Returns the command that runs a script. It uses the shell, because ConfigMap files are not executable. */
 function script(name: 'launch.sh' | 'switchover.sh', ...args: string[]): string[] {

@@ -11,6 +11,7 @@ import {
 } from '../../contract/paths.js';
 import { type Policy, policyVariables } from '../../contract/policy.js';
 import { AGENT_PORT, GATEWAY_PORT, INNER_PORTS, PEER_PORT, REDIS_PORT, ROLE_PORT } from '../../contract/ports.js';
+import { PROTOCOL_VERSION } from '../../contract/release.js';
 import { NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import type { EnvVar } from '../kube/pod.js';
 import type { TlsClients, TlsTransition } from '../tls/tls.js';
@@ -26,6 +27,8 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   /** The names of the Services of the pods that run a Sentinel, by ordinal. */
   readonly sentinels: readonly string[];
   readonly quorum: number;
+  /** The port on which the server itself listens. */
+  readonly serverPort: number;
   /** The port on which Sentinel itself listens. */
   readonly sentinelPort: number;
   readonly persistent: 'yes' | 'snapshots' | 'no';
@@ -95,11 +98,11 @@ export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar
   return [
     NAMESPACE_VARIABLE,
     { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
-    ...(facts.holdsReplies ? [{ name: 'POD_IPS', valueFrom: { fieldRef: { fieldPath: 'status.podIPs' } } }] : []),
     ...variables({
       TOPOLOGY: facts.topology,
       MASTER_NAME: facts.masterName,
       ENGINE: facts.engine,
+      PROTOCOL: PROTOCOL_VERSION,
       PARTS: parts,
       REDIS_PORT,
       SENTINEL_PORT: facts.sentinelPort,

@@ -3,7 +3,7 @@ import type { RetentionPolicy } from '../../contract/backups/retention-policy.js
 import type { RestoreSelector } from '../../contract/backups/selection.js';
 import { type Labels, objectNames } from '../../contract/names.js';
 import { BACKUP_PROGRAM, PASSWORD_FILE, PROGRAM_DIR, TLS_DIR } from '../../contract/paths.js';
-import { AGENT_PORT, REDIS_PORT } from '../../contract/ports.js';
+import { AGENT_PORT } from '../../contract/ports.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
 import { type ContainerResources, container, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import type { NetworkEgressRule, PartProps } from '../kube/objects.js';
@@ -103,8 +103,11 @@ export function readOnlyAccess(props: BackupPodProps): TopologyAccess {
       TOPOLOGY: props.topology,
       SENTINELS: props.sentinelAddresses.join(','),
       MASTER_NAME: props.masterName,
+      SOURCE_PORT: props.serverPort,
       AGENT_PORT,
-      ...(props.isSite && { STANDBY_SERVERS: props.servers?.map((server) => `${server}:${REDIS_PORT}`).join(',') }),
+      ...(props.isSite && {
+        STANDBY_SERVERS: props.servers?.map((server) => `${server}:${props.serverPort}`).join(','),
+      }),
       BACKUP_PASSWORD_FILE: password ? PASSWORD_FILE : 'none',
       ...(tls && { TLS_DIR, TLS_CLIENT: tls.clients === 'none' ? 'no' : 'yes' }),
     }),

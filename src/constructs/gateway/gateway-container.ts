@@ -1,12 +1,6 @@
 import gateway from 'program:programs/gateway/main.ts';
 import { CONFIG_DIR, RUN_DIR } from '../../contract/paths.js';
-import {
-  EXTERNAL_FRONT_PORT,
-  GATEWAY_PORT,
-  RELAY_MASTER_PORT,
-  RELAY_READ_PORT,
-  SENTINEL_PORT,
-} from '../../contract/ports.js';
+import { EXTERNAL_FRONT_PORT, GATEWAY_PORT, REDIS_PORT, RELAY_READ_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import type { MemberPodProps } from '../agent/containers.js';
 import { hosts, type PodProcesses } from '../agent/environment.js';
 import { sentinelMaxClients } from '../agent/sentinel-memory.js';
@@ -28,7 +22,7 @@ export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): C
   if (!holdsReplies && !(external && hasSentinel)) return [];
   const ports = {
     gateway: GATEWAY_PORT,
-    ...(holdsReplies && hasServer && { redis: RELAY_MASTER_PORT, read: RELAY_READ_PORT }),
+    ...(holdsReplies && hasServer && { redis: REDIS_PORT, read: RELAY_READ_PORT }),
     ...(holdsReplies && hasSentinel && { front: SENTINEL_PORT }),
     ...(external && hasSentinel && { external: EXTERNAL_FRONT_PORT }),
   };
@@ -89,13 +83,10 @@ function frontVariables(props: MemberPodProps) {
  * The memory that the gateway container uses without clients: Node.js itself, and the buffers of its Sentinel proxies.
  */
 const BASE_BYTES = 64 * MIB;
-/** The least memory for the relay, the gateway's proxy in front of the server in the `durable` profile. */
-const RELAY_BYTES = 64 * MIB;
-/**
- * The memory that the gateway uses for one subscribed client and that client's connection to Sentinel. Measured: 14
- * KiB, and about 100 KiB with TLS.
- */
-const CONNECTION_BYTES = { plain: 16 * KIB, tls: 128 * KIB };
+/** The memory for one subscribed client and its connection to Sentinel. Measured: 14 KiB, and 32 KiB with TLS. */
+const CONNECTION_BYTES = { plain: 16 * KIB, tls: 48 * KIB };
+/** The connections of a Sentinel that stay free for the agents and the other Sentinels. */
+const MEMBER_CONNECTIONS = 64;
 
 /** The smallest memory limit of the `gateway` container, in bytes. */
 export const MIN_GATEWAY_MEMORY = 160 * MIB;
@@ -122,13 +113,14 @@ function relayBufferBytes(gatewayMemory: number): number {
  * External clients get at most half of Sentinel's `maxclients`, so that they cannot lock out the other Sentinels or
  * in-cluster clients.
  */
-function frontConnectionLimits({ resources, facts: { holdsReplies, tls } }: MemberPodProps) {
-  const gatewayMemory = bytes(resources.gateway.limits.memory);
-  const spareBytes = gatewayMemory - BASE_BYTES - (holdsReplies ? Math.max(RELAY_BYTES, gatewayMemory / 4) : 0);
+function frontConnectionLimits({ resources, external, facts: { holdsReplies, tls } }: MemberPodProps) {
+  // The relay gets half of the memory.
+  const spareBytes = (bytes(resources.gateway.limits.memory) - BASE_BYTES) / (holdsReplies ? 2 : 1);
   const affordable = spareBytes / CONNECTION_BYTES[tls ? 'tls' : 'plain'];
   const maxClients = sentinelMaxClients(bytes(resources.sentinel.limits.memory));
+  const internal = holdsReplies ? Math.min(affordable * (external ? 3 / 4 : 1), maxClients - MEMBER_CONNECTIONS) : 0;
   return {
-    internal: Math.floor(Math.min((affordable * 2) / 3, maxClients)),
-    external: Math.floor(Math.min(holdsReplies ? affordable / 3 : affordable, maxClients / 2)),
+    internal: Math.floor(Math.max(internal, 1)),
+    external: Math.floor(Math.min(affordable - internal, maxClients / 2)),
   };
 }

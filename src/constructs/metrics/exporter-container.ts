@@ -1,5 +1,5 @@
 import { EXPORTER_PASSWORDS, TLS_DIR } from '../../contract/paths.js';
-import { EXPORTER_PORT, REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
+import { EXPORTER_PORT } from '../../contract/ports.js';
 import { type ContainerResources, container, EXPORTER, memberMounts, VOLUMES, variables } from '../kube/container.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
 import type { PodSetProps } from '../kube/pod-set.js';
@@ -26,8 +26,8 @@ export interface ExporterProps {
   readonly resources: ContainerResources;
   /** The TLS settings of the servers and Sentinels. @default - the exporter connects without TLS */
   readonly tls?: { readonly clients: 'none' | 'optional' | 'required' };
-  /** The process whose metrics are served at `/metrics`. */
-  readonly target: 'redis' | 'sentinel';
+  /** The port of the process whose metrics are served at `/metrics`. */
+  readonly port: number;
   /** Whether the exporter also serves the metrics of the Sentinel in its pod, at the URL path `/scrape`. */
   readonly withSentinel: boolean;
   /** Whether the exporter needs a password file. */
@@ -54,10 +54,10 @@ export function exporterParts(props: ExporterProps): Pick<PodSetProps, 'extraCon
  * @see https://github.com/oliver006/redis_exporter/blob/master/README.md
  */
 function exporterContainer(props: ExporterProps): ContainerSpec {
-  const { target, withSentinel, withPassword, withUser, tls, image, resources } = props;
+  const { port, withSentinel, withPassword, withUser, tls, image, resources } = props;
   const command = [
     '/redis_exporter',
-    `-redis.addr=${exporterTarget(target === 'redis' ? REDIS_PORT : SENTINEL_PORT, tls !== undefined)}`,
+    `-redis.addr=${exporterTarget(port, tls !== undefined)}`,
     ...(withPassword ? [`-redis.password-file=${EXPORTER_PASSWORDS}`] : []),
     ...(tls ? tlsFlags(tls.clients) : []),
     // The exporter's user may not run CONFIG GET, which would reveal passwords.

@@ -6,7 +6,6 @@ import {
   SENTINEL_PASSWORD_FILE,
   TLS_DIR,
 } from '../../contract/paths.js';
-import { REDIS_PORT } from '../../contract/ports.js';
 import type { InternalUser } from '../../redis/internal-users.js';
 import type { PartProps } from '../kube/objects.js';
 import type { Volume, VolumeMount } from '../kube/pod.js';
@@ -21,6 +20,8 @@ export interface TopologySide {
   readonly sentinelAddresses: readonly string[];
   /** The host name of each server pod, by ordinal. @default - none; the pod only needs the Sentinels' addresses */
   readonly servers?: readonly string[];
+  /** The port on which the servers themselves listen. */
+  readonly serverPort: number;
   readonly masterName: string;
   readonly secrets: Secrets;
   /** The ACL user to log in as. Its password is derived from the topology's password. @default - the default user */
@@ -39,6 +40,7 @@ export function topologyVariables({
   topology,
   sentinelAddresses,
   servers,
+  serverPort,
   masterName,
   secrets,
   user,
@@ -47,7 +49,8 @@ export function topologyVariables({
   return {
     NAME: `the topology '${topology}'`,
     SENTINELS: sentinelAddresses.join(','),
-    ...(servers && { SERVERS: servers.map((host) => `${host}:${REDIS_PORT}`).join(',') }),
+    ...(servers && { SERVERS: servers.map((host) => `${host}:${serverPort}`).join(',') }),
+    SERVER_PORT: String(serverPort),
     MASTER_NAME: masterName,
     ...(secrets.servers && { PASSWORD_FILE }),
     ...(user && { OWN_USER: user }),

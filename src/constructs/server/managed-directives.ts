@@ -9,7 +9,7 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'bind-source-addr': 'The agent configures the addresses.',
   port: 'The other servers, the Services and the NetworkPolicies expect port 6379.',
   ...tlsDirectives(),
-  unixsocket: 'The root file system of the containers is read-only.',
+  unixsocket: 'The relay of the durable profile uses it, and no other client could reach it.',
   dir: 'The agent sets it to the data volume.',
   dbfilename: 'The agent expects the default name of the RDB file.',
   appenddirname: 'The agent expects the default names of the append-only files.',

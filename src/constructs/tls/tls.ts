@@ -32,8 +32,8 @@ export interface TlsOptions {
   readonly clients?: TlsClients;
   /**
    * A temporary stage for enabling or disabling TLS on a running topology. To enable TLS, roll out `accept`,
-   * `internal` and `prefer`, and then remove this setting. To disable TLS, reverse the order. All stages also accept
-   * plain-text connections.
+   * `internal` and `prefer`, and then remove this setting. To disable TLS, reverse the order. The `durable` profile
+   * needs no `internal`. All stages also accept plain-text connections.
    * @default - only TLS connections are accepted
    */
   readonly transition?: TlsTransition;

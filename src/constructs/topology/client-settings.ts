@@ -1,9 +1,8 @@
 import { clientLabels, objectNames } from '../../contract/names.js';
-import { REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
+import { REDIS_PORT, RELAY_READ_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import type { ClientFacts } from '../access/client-facts.js';
 import { listedUsers, secretsOf } from '../auth/password.js';
 import type { SecretKey } from '../kube/pod-set.js';
-import { serverPortsOf } from '../server/profile.js';
 import { type Tls, tlsSecretOf } from '../tls/tls.js';
 import type { AuthSettings } from './props/auth.js';
 import type { MemberSettings } from './props/members.js';
@@ -43,7 +42,6 @@ export function clientFacts(settings: ClientSettings): ClientFacts {
   const users = listedUsers(name, settings.auth, false).map((user) => ({ name: user.name, password: user.secret }));
   const arePending = settings.auth.defaultUser === 'used';
   const hasUsers = users.length > 0 && !arePending;
-  const ports = serverPortsOf(settings);
   const count = hasSeparateSentinels ? settings.sentinels : settings.servers;
   const pod = (ordinal: number) => (hasSeparateSentinels ? names.sentinel(ordinal) : names.server(ordinal));
   return {
@@ -54,7 +52,7 @@ export function clientFacts(settings: ClientSettings): ClientFacts {
     sentinelService: address(names.sentinels, SENTINEL_PORT, settings),
     master: access?.master ? address(names.master, REDIS_PORT, settings) : undefined,
     read: access?.read ? address(names.read, REDIS_PORT, settings) : undefined,
-    ports: [...new Set([ports.master, SENTINEL_PORT, ports.read])],
+    ports: [REDIS_PORT, SENTINEL_PORT, RELAY_READ_PORT],
     labels: clientLabels(name),
     ...(hasUsers && { users }),
     ...(arePending && { pendingUsers: users }),

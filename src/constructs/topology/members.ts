@@ -3,7 +3,7 @@ import type { Policy } from '../../contract/policy.js';
 import type { AgentFacts } from '../agent/environment.js';
 import { VERIFICATION_USER } from '../auth/auth.js';
 import { milliseconds } from '../schema/quantities.js';
-import { sentinelPortOf } from '../server/profile.js';
+import { sentinelPortOf, serverPortOf } from '../server/profile.js';
 import type { AclProps } from './acl.js';
 import type { TopologySettings } from './settings.js';
 
@@ -57,6 +57,7 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
     engine: settings.engine.kind,
     servers: serverPods(settings),
     sentinels: sentinelPods(settings),
+    serverPort: serverPortOf(settings),
     sentinelPort: sentinelPortOf(settings),
     persistent: settings.storage ? (settings.fsync === 'none' ? 'snapshots' : 'yes') : 'no',
     mayRestore: settings.backup !== undefined,

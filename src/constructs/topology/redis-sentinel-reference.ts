@@ -28,7 +28,7 @@ import { Topology, type TopologySettings } from './settings.js';
 /**
  * The props with which an existing topology was deployed.
  *
- * Repeat the values of `namespace`, `masterName`, `clusterDomain`, `servers`, `sentinels`, `profile`, `auth`, `tls` and
+ * Repeat the values of `namespace`, `masterName`, `clusterDomain`, `servers`, `sentinels`, `auth`, `tls` and
  * `access`, unless they are the defaults. A sidecar also uses `failover`, `registry`, `images.haproxy` and
  * `defaultCpuLimit`. If you set `network`, synthesis checks that it admits the application's namespace.
  */

@@ -16,14 +16,7 @@ import { type ProfileSettings, resolveProfile } from './props/profile.js';
 import { type RedisSettings, redisRules, resolveRedis } from './props/redis.js';
 import { resourceRules } from './props/resource-rules.js';
 import { dataSizeRules, type ResourceSettings, resolveResources } from './props/resources.js';
-import {
-  durableRules,
-  lagRules,
-  resolveSafety,
-  type SafetySettings,
-  strictRules,
-  writeSafetyRules,
-} from './props/safety.js';
+import { lagRules, resolveSafety, type SafetySettings, strictRules, writeSafetyRules } from './props/safety.js';
 import { resolveStandby, type StandbySettings, standbyRules } from './props/standby.js';
 import { type TlsSettings, tlsRules } from './props/tls.js';
 import { resolveVerification, type VerificationSettings, verificationRules } from './props/verification.js';
@@ -72,7 +65,6 @@ export const Topology = {
       ...persistenceRules(settings, props),
       ...writeSafetyRules(settings, props),
       ...strictRules(settings),
-      ...durableRules(settings),
       ...failoverRules(settings, [...lagRules(settings, props)]),
       ...nodeLossRules(settings),
       ...networkRules(settings),

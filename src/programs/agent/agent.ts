@@ -41,7 +41,7 @@ export class Agent implements DriverHost {
   electedWith?: ElectedData;
   private readonly parts: AgentParts;
   private readonly driver: AgentParts['driver'];
-  private gateway?: GatewayMonitor;
+  gateway?: GatewayMonitor;
   /** The passwords that were valid when the agent last gave the server its role. */
   private rolePasswords?: string;
   private fileCheck = new Periodic(FILE_CHECK_INTERVAL_MS);

@@ -144,7 +144,7 @@ async function run(settings: AgentSettings): Promise<void> {
  * Creates the listeners that accept both plaintext and TLS. The result is empty unless TLS is being turned on or off.
  */
 function createDualModeListeners(settings: AgentSettings, agent: Agent): DualModeListener[] {
-  const { bind, redisPort, sentinelPort, hasServer, hasSentinel, downAfter: staleMs } = settings;
+  const { bind, serverPort, sentinelPort, hasServer, hasSentinel, downAfter: staleMs } = settings;
   const common = { bind, staleMs, log, stalled: () => agent.stalled() };
   const listener = (of: 'redis' | 'sentinel', port: number) => {
     const inside = internalEndpointOf(settings, of);
@@ -153,7 +153,7 @@ function createDualModeListeners(settings: AgentSettings, agent: Agent): DualMod
       : [];
   };
   return [
-    ...(hasServer ? listener('redis', redisPort) : []),
+    ...(hasServer ? listener('redis', serverPort) : []),
     ...(hasSentinel ? listener('sentinel', sentinelPort) : []),
   ];
 }

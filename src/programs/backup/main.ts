@@ -56,6 +56,7 @@ function readSource(read: EnvironmentReader): SentinelSource {
   return new SentinelSource({
     masterName: read.text('MASTER_NAME'),
     sentinels: read.addresses('SENTINELS'),
+    serverPort: read.has('SOURCE_PORT') ? read.port('SOURCE_PORT') : undefined,
     agentPort: read.port('AGENT_PORT'),
     standbyServers: read.has('STANDBY_SERVERS') ? read.addresses('STANDBY_SERVERS') : undefined,
     login: () => ({

@@ -6,7 +6,7 @@ import { hasReadOnlyData } from '../../contract/receiving.js';
 import { queryInfo } from '../../redis/client.js';
 import { Connection } from '../../redis/connection.js';
 import type { Address, Endpoint } from '../../redis/endpoint.js';
-import { type Info, keyCounts, positionIn, replicasIn, totalKeys } from '../../redis/info.js';
+import { acceptsConnections, type Info, keyCounts, positionIn, replicasIn, totalKeys } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
 import { findMaster } from '../../redis/sentinel.js';
 import { ByteClient, type Bytes, bufferOf } from '../mover/byte-client.js';
@@ -40,6 +40,8 @@ export interface BackupSource {
 export interface SentinelSourceOptions {
   readonly masterName: string;
   readonly sentinels: readonly Address[];
+  /** The port on which the servers themselves listen. @default - the port that they announce */
+  readonly serverPort?: number;
   readonly agentPort: number;
   /**
    * The servers, by ordinal. A standby site has no master, so its elected head takes the master's place there.
@@ -72,7 +74,7 @@ export class SentinelSource implements BackupSource {
     const discovery = {
       masterName,
       sentinels: () => sentinels.map((address) => this.endpoint(address)),
-      server: (host: string, port: number) => this.endpoint({ host, port }),
+      server: (host: string, port: number) => this.server({ host, port }),
     };
     let failure = '';
     for (const turn of sentinels.keys()) {
@@ -92,11 +94,15 @@ export class SentinelSource implements BackupSource {
    */
   async replicas(): Promise<[Endpoint, ...Endpoint[]]> {
     const inSync = replicasIn(await queryInfo(await this.master())).filter(
-      ({ state, port, lagMs }) => state === 'online' && port > 0 && lagMs <= MAX_LAG_MS,
+      (replica) => replica.state === 'online' && acceptsConnections(replica) && replica.lagMs <= MAX_LAG_MS,
     );
-    const [first, ...others] = inSync.map((replica) => this.endpoint(replica));
+    const [first, ...others] = inSync.map((replica) => this.server(replica));
     if (!first) throw new Error('No replica is in sync with the master.');
     return [first, ...others];
+  }
+
+  private server({ host, port }: Address): Endpoint {
+    return this.endpoint({ host, port: this.options.serverPort ?? port });
   }
 
   private endpoint({ host, port }: Address): Endpoint {

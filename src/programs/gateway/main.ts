@@ -2,11 +2,18 @@
 // from the agent, so that client load never delays a failover.
 
 import { join } from 'node:path';
-import { GATEWAY_PORT, REDIS_PORT, RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
-import { DRAIN_PATH, GATEWAY_HEARTBEAT_MS, GATEWAY_HEARTBEAT_PATH, RELAY_ACCESS_FILE } from '../../contract/relay.js';
+import { GATEWAY_PORT, MEMBER_REDIS_PORT, REDIS_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
+import {
+  DRAIN_PATH,
+  GATEWAY_HEARTBEAT_MS,
+  GATEWAY_HEARTBEAT_PATH,
+  RELAY_ACCESS_FILE,
+  SERVER_SOCKET_FILE,
+} from '../../contract/relay.js';
 import { type HttpExchange, type HttpHandler, metricsReply, probeReply, serveHttp } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { renderMetrics } from '../runtime/metrics.js';
+import { terminatorOptions } from './certificate.js';
 import { frontMetrics, startFronts } from './front/fronts.js';
 import { type RelaySettings, startRelay } from './relay/start.js';
 import { type GatewaySettings, readSettings } from './settings.js';
@@ -39,13 +46,16 @@ function sendHeartbeats({ response }: HttpExchange): undefined {
   response.once('close', () => clearInterval(timer)).write('.');
 }
 
-function relaySettings({ bind, local, runDir, bufferBytes }: GatewaySettings): RelaySettings {
+function relaySettings(settings: GatewaySettings): RelaySettings {
+  const { bind, runDir, bufferBytes, relayConnections, tls } = settings;
   return {
-    server: { host: local, port: REDIS_PORT },
+    serverSocket: join(runDir, SERVER_SOCKET_FILE),
     host: bind,
-    ports: { master: RELAY_MASTER_PORT, read: RELAY_READ_PORT },
+    ports: { master: REDIS_PORT, read: RELAY_READ_PORT, member: MEMBER_REDIS_PORT },
     accessFile: join(runDir, RELAY_ACCESS_FILE),
     bufferBytes,
+    maxConnections: relayConnections,
+    tls: tls && terminatorOptions(tls, runDir),
   };
 }
 

@@ -11,6 +11,8 @@ export interface GatewaySettings {
   readonly holdsReplies: boolean;
   /** The bytes that the relay may use for buffered requests and replies. 0 without a relay. */
   readonly bufferBytes: number;
+  /** The number of clients that the relay accepts. 0 without a relay. */
+  readonly relayConnections: number;
   readonly tls?: { readonly clients: 'none' | 'optional' | 'required'; readonly transition?: 'accept' | 'prefer' };
   /** The settings of the proxy in front of the pod's Sentinel. Undefined in a pod without a Sentinel. */
   readonly front?: FrontSettings;
@@ -39,6 +41,7 @@ export function readSettings(environment: Environment): GatewaySettings {
       runDir: read.path('RUN_DIR'),
       holdsReplies,
       bufferBytes: holdsReplies ? read.number('RELAY_BUFFER_BYTES', 1) : 0,
+      relayConnections: holdsReplies ? read.number('RELAY_CONNECTIONS', 1) : 0,
       tls: read.has('TLS_CLIENTS') ? readTls(read) : undefined,
       front: read.has('SENTINEL_PORT') ? readFront(read) : undefined,
     };

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isRelaySource } from '../../contract/relay.js';
-import { clientsIn, type ListedClient } from '../../redis/client-list.js';
+import { clientsIn, isRelayed, type ListedClient } from '../../redis/client-list.js';
 import { USER_PREFIX } from '../../redis/internal-users.js';
 import { isList } from '../../redis/outcome.js';
 import { nullIfUnavailable } from './commands.js';
@@ -24,13 +23,14 @@ export async function clientAddresses(side: SideConnection): Promise<string[]> {
   const ownAddresses = new Set<string>();
   const collect = async (server: ServerConnection): Promise<void> => {
     for (const client of (await listClients(server).catch(nullIfUnavailable)) ?? []) {
+      if (isRelayed(client)) continue;
       // Sidecars such as exporters connect from the pods of the servers themselves.
       ownAddresses.add(hostOf(client.field('laddr')));
       (isInternal(client) ? ownAddresses : addresses).add(hostOf(client.field('addr')));
     }
   };
   await Promise.all([side.onServers(collect), side.sentinels().then((sentinels) => onEachServer(sentinels, collect))]);
-  return [...addresses].filter((address) => !ownAddresses.has(address) && !isRelaySource(address)).sort();
+  return [...addresses].filter((address) => !ownAddresses.has(address)).sort();
 }
 
 /** Closes the connections of all applications to a side, so that they look for the master again. */

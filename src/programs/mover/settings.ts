@@ -54,6 +54,7 @@ function sideOptions(read: EnvironmentReader, prefix: string, name: string): Sid
     name,
     masterName: value('MASTER_NAME') ?? 'mymaster',
     server: hasServer ? read.addresses(`${prefix}_SERVER`, REDIS_PORT)[0] : undefined,
+    serverPort: value('SERVER_PORT') === undefined ? undefined : read.port(`${prefix}_SERVER_PORT`),
     get sentinels(): readonly Endpoint[] {
       return sentinels.map((address) => ({ ...address, ...sentinelLogin() }));
     },

@@ -1,9 +1,8 @@
-import { RELAY_READ_PORT } from '../../contract/ports.js';
-import { isRelaySource } from '../../contract/relay.js';
 import { queryInfo, RedisClient } from '../../redis/client.js';
+import { clientsIn, isRelayed } from '../../redis/client-list.js';
 import { Connection } from '../../redis/connection.js';
 import type { Address, Endpoint } from '../../redis/endpoint.js';
-import { type Info, type ListedReplica, replicasIn } from '../../redis/info.js';
+import { acceptsConnections, type Info, type ListedReplica, replicasIn } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
 import { findMaster, sentinelPeers } from '../../redis/sentinel.js';
 
@@ -17,6 +16,8 @@ export interface SideOptions {
   readonly masterName: string;
   /** The address of the master or of any replica. Set only if the side has no Sentinels. */
   readonly server?: Address;
+  /** The port on which the servers themselves listen. @default - the port that they announce */
+  readonly serverPort?: number;
   /** Returns the credentials. It is called for each connection, because passwords and certificates can change. */
   login(): SideLogin;
 }
@@ -138,7 +139,7 @@ export class SideConnection {
   }
 
   private endpoint({ host, port }: Address): Endpoint {
-    return { host, port, connectTimeoutMs: REPLY_TIMEOUT_MS, ...this.options.login() };
+    return { host, port: this.options.serverPort ?? port, connectTimeoutMs: REPLY_TIMEOUT_MS, ...this.options.login() };
   }
 
   private async masterBehind(address: Address): Promise<ServerConnection> {
@@ -155,15 +156,8 @@ export class SideConnection {
   }
 }
 
-/**
- * Returns the master's replicas that accept connections. In a `durable` topology, each replica is returned with the
- * port of its gateway sidecar, because the servers' own ports are not reachable.
- */
 async function replicasOf(master: ServerConnection): Promise<ListedReplica[]> {
-  const [info, isRelayed] = await Promise.all([master.info('replication'), master.isRelayed()]);
-  return replicasIn(info)
-    .filter(({ host, port }) => port > 0 && !isRelaySource(host))
-    .map((replica) => (isRelayed ? { ...replica, port: RELAY_READ_PORT } : replica));
+  return replicasIn(await master.info('replication')).filter(acceptsConnections);
 }
 
 /**
@@ -189,6 +183,6 @@ export class ServerConnection extends RedisClient {
    */
   async isRelayed(): Promise<boolean> {
     const client = await this.ask('CLIENT', 'INFO').catch(() => '');
-    return isRelaySource(/ addr=(\S+)/.exec(String(client))?.[1] ?? '');
+    return clientsIn(String(client)).some(isRelayed);
   }
 }

@@ -9,11 +9,11 @@ import { messageOf } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 
 export function masterOptions(settings: ProgramSettings): RedisOptions {
-  const { sentinels, fronts = sentinels, masterName, user, password, sentinelPassword, tls } = settings;
+  const { sentinels, masterName, user, password, sentinelPassword, tls } = settings;
   return {
     // The Job's ACL user may not send CLIENT SETINFO, and `diagnose` would report the denial.
     disableClientInfo: true,
-    sentinels: fronts.map(({ host, port }) => ({ host, port })),
+    sentinels: sentinels.map(({ host, port }) => ({ host, port })),
     name: masterName,
     role: 'master',
     username: user,

@@ -1,17 +1,16 @@
 // The checks of the durable profile: clients are sent to the relay, it holds their replies, and no client bypasses it.
 
-import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
-import { isRelaySource } from '../../contract/relay.js';
+import { REDIS_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
-import { clientsIn } from '../../redis/client-list.js';
-import { formatAddress, parseAddress } from '../../redis/endpoint.js';
+import { clientsIn, isRelayed } from '../../redis/client-list.js';
+import { formatAddress } from '../../redis/endpoint.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
 import { queryFullView } from '../../redis/sentinel.js';
 import type { CheckContext } from './check.js';
-import { type CommandTarget, checkEachConnection, connected, failure } from './connection.js';
-import { listed, Unhealthy, Unknown } from './finding.js';
-import { knownServers, mastersOf } from './survey.js';
+import { type CommandTarget, checkEachConnection, failure } from './connection.js';
+import { listed, Unhealthy } from './finding.js';
+import { knownServers } from './survey.js';
 
 /**
  * How many times `heldReplies` repeats its test.
@@ -19,7 +18,7 @@ import { knownServers, mastersOf } from './survey.js';
  * If replies are not held, replicas acknowledge only about five times a second. One test can then pass by chance, but
  * not this many in a row.
  */
-const READS = 20;
+const WRITES = 20;
 
 /**
  * Checks that every Sentinel sends clients to the relay instead of a server's own port. The relay is the proxy that
@@ -27,45 +26,43 @@ const READS = 20;
  */
 export async function relayAddresses({ settings }: CheckContext): Promise<string> {
   const login = { ...settings, password: settings.sentinelPassword };
-  const { fronts = [] } = settings;
+  const { sentinels } = settings;
   const remedy = {
-    expected: `port ${RELAY_MASTER_PORT} for the master and ${RELAY_READ_PORT} for replicas`,
+    expected: `port ${REDIS_PORT} for the master and ${RELAY_READ_PORT} for replicas`,
     fix: 'wait until the rolling update to the durable profile has replaced every pod',
   };
-  await checkEachConnection(fronts, login, remedy, async (sentinel) => {
+  await checkEachConnection(sentinels, login, remedy, async (sentinel) => {
     const view = await queryFullView(sentinel, settings.masterName, OPERATION_TIMEOUT_MS);
     if ('kind' in view) throw failure(view, sentinel.address);
     const direct = [
-      ...(view.master.port === RELAY_MASTER_PORT ? [] : [view.master]),
+      ...(view.master.port === REDIS_PORT ? [] : [view.master]),
       ...view.replicas.filter(({ port }) => port !== RELAY_READ_PORT),
     ];
     return direct.length === 0 ? undefined : `${sentinel.address} returns ${listed(direct.map(formatAddress))}`;
   });
-  return `all ${fronts.length} Sentinels send clients to the relay`;
+  return `all ${sentinels.length} Sentinels send clients to the relay`;
 }
 
 /**
  * Checks that the master's replies are held back until the replicas confirm them.
  *
- * The check reads the master's replication offset over an application's connection. When the reply arrives,
- * `minReplicas` replicas must already have acknowledged a higher offset.
+ * The check reads the master's replication offset, and then writes a key. When the write's reply arrives, `minReplicas`
+ * replicas must already have acknowledged a higher offset. The relay does not hold the reply to `INFO`.
  */
-export async function heldReplies({ client, survey, settings }: CheckContext): Promise<string> {
-  const master = parseAddress(mastersOf(await survey())[0] ?? '');
-  if (!master) throw new Unknown('no Sentinel returns a master');
-  await connected(master, settings, async (server) => {
-    for (let read = 0; read < READS; read++) {
-      const offset = Number((await replicationInfo(client)).get('master_repl_offset'));
-      const confirmed = replicasIn(await replicationInfo(server)).filter((replica) => replica.offset > offset).length;
-      if (confirmed >= settings.minReplicas) continue;
-      throw new Unhealthy(
-        `a client read data that only ${confirmed} replicas had confirmed`,
-        `at least ${settings.minReplicas}`,
-        "check that the master's pod runs the gateway container, and that its Service has not been edited",
-      );
-    }
-  });
-  return `all ${READS} test reads returned only after ${settings.minReplicas} of the replicas had confirmed the data`;
+export async function heldReplies({ client, keys, settings }: CheckContext): Promise<string> {
+  const key = keys.toWrite('held');
+  for (let write = 0; write < WRITES; write++) {
+    const offset = Number((await replicationInfo(client)).get('master_repl_offset'));
+    await client.ask('SET', key, String(write), 'EX', '60');
+    const confirmed = replicasIn(await replicationInfo(client)).filter((replica) => replica.offset > offset).length;
+    if (confirmed >= settings.minReplicas) continue;
+    throw new Unhealthy(
+      `a write was acknowledged when only ${confirmed} replicas had confirmed it`,
+      `at least ${settings.minReplicas}`,
+      "check that the master's pod runs the gateway container, and that its Service has not been edited",
+    );
+  }
+  return `all ${WRITES} test writes were acknowledged only after ${settings.minReplicas} of the replicas had confirmed them`;
 }
 
 /**
@@ -75,7 +72,7 @@ export async function heldReplies({ client, survey, settings }: CheckContext): P
 export async function noBypass({ survey, settings }: CheckContext): Promise<string> {
   const remedy = {
     expected: 'every application to connect through the relay',
-    fix: 'if these client pods have the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service',
+    fix: 'point these clients to the Sentinels or the master Service, and restart them',
   };
   await checkEachConnection(knownServers(await survey()), settings, remedy, async (server) => {
     const hosts = directClients(String(await server.ask('CLIENT', 'LIST')));
@@ -84,19 +81,20 @@ export async function noBypass({ survey, settings }: CheckContext): Promise<stri
   return 'no application is connected directly to a server';
 }
 
-/** Returns the IP addresses in the output of `CLIENT LIST` that belong neither to this pod nor to the topology. */
+/** Returns the IP addresses in the output of `CLIENT LIST` that bypass the relay, and do not belong to the topology. */
 function directClients(clientList: string): string[] {
-  const clients = clientsIn(clientList).map(({ host, field }) => ({
-    host,
-    // Replication links have the flag M or S. The client that runs CLIENT LIST is this Job.
-    isOwn:
-      /^(agent|sentinel)-/.test(field('name')) ||
-      /[MS]/.test(field('flags')) ||
-      ['mover', BACKUP_USER].includes(field('user')) ||
-      field('cmd') === 'client|list',
-  }));
+  const clients = clientsIn(clientList)
+    .filter((client) => !isRelayed(client))
+    .map(({ host, field }) => ({
+      host,
+      // Replication links have the flag M or S.
+      isOwn:
+        /^(agent|sentinel)-/.test(field('name')) ||
+        /[MS]/.test(field('flags')) ||
+        ['mover', BACKUP_USER].includes(field('user')),
+    }));
   const own = new Set(['127.0.0.1', ...clients.filter(({ isOwn }) => isOwn).map(({ host }) => host)]);
-  return [...new Set(clients.map(({ host }) => host))].filter((host) => !own.has(host) && !isRelaySource(host));
+  return [...new Set(clients.map(({ host }) => host))].filter((host) => !own.has(host));
 }
 
 async function replicationInfo(connection: CommandTarget) {

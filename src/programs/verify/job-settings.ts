@@ -39,11 +39,8 @@ export interface ProgramSettings {
   readonly masterName: string;
   /** The address of each individual Sentinel. */
   readonly sentinels: readonly Address[];
-  /**
-   * The addresses at which applications reach the Sentinels through the gateway. Undefined unless the profile is
-   * durable.
-   */
-  readonly fronts?: readonly Address[];
+  /** Whether the topology has the durable profile. */
+  readonly holdsReplies?: boolean;
   readonly services: readonly ClientService[];
   readonly servers: number;
   readonly quorum: number;
@@ -102,7 +99,7 @@ export function readSettings(environment: Environment): ProgramSettings {
       topology: read.text('TOPOLOGY', /^[a-z]([-a-z0-9]*[a-z0-9])?$/, "a topology's name"),
       masterName: read.text('MASTER_NAME', /^[\w.-]+$/, "letters, digits, '.', '-', '_'"),
       sentinels: readSentinels(read),
-      fronts: read.has('FRONT_ADDRESSES') ? read.addresses('FRONT_ADDRESSES') : undefined,
+      ...(read.has('HOLDS_REPLIES') && { holdsReplies: true }),
       services: readServices(read),
       servers: read.number('EXPECTED_SERVERS', 1),
       quorum: read.number('EXPECTED_QUORUM', 1),
@@ -152,7 +149,7 @@ function readDrill(read: EnvironmentReader, mode: DrillSettings['mode']): DrillS
     mode,
     limitSeconds: read.has('DRILL_LIMIT') ? read.number('DRILL_LIMIT', min, max) : DRILL_LIMIT_SECONDS[mode],
     writers: read.has('DRILL_WRITERS') ? read.number('DRILL_WRITERS', 1, DRILL_WRITERS.max) : DRILL_WRITERS.default,
-    ...(read.has('FRONT_ADDRESSES') && { isLossless: true }),
+    ...(read.has('HOLDS_REPLIES') && { isLossless: true }),
   };
 }
 

@@ -22,12 +22,12 @@ function manifestOf(profile: Profile): RenderedTopology {
 let deployment: Deployment;
 
 beforeAll(async () => {
-  deployment = await Deployment.create(manifestOf(Profile.STRICT), 'durable-switch');
+  deployment = await Deployment.create(manifestOf(Profile.ASYNC), 'durable-switch');
 });
 
 afterAll(() => deployment?.delete());
 
-it('switches from strict to durable and back under load, without a restart of the client or a lost write', () =>
+it('switches from async to durable and back under load, without a restart of the client or a lost write', () =>
   withDiagnostics([deployment], async () => {
     const { kubectl, client } = deployment;
     await deployment.apply();
@@ -36,7 +36,7 @@ it('switches from strict to durable and back under load, without a restart of th
     await client.start();
     const load = await Load.start(client, 'switch');
     const windows = [];
-    for (const profile of [Profile.DURABLE, Profile.STRICT]) {
+    for (const profile of [Profile.DURABLE, Profile.ASYNC]) {
       const from = Date.now();
       await deployment.become(manifestOf(profile));
       await kubectl.run(['rollout', 'status', 'statefulset/cache', `--timeout=${ROLLOUT_SECONDS}s`], {

@@ -32,7 +32,7 @@ const LIMIT_RANGE = {
 };
 /** The chart's mirror and digests are placeholders, which only a cluster with stand-ins can run. */
 const MIRROR = commandOf('IMAGES') ? '' : "approved: { registry: 'docker.io' },";
-const PROPS = `${MIRROR} resources: { agent: { requests: { memory: Size.mebibytes(64) } } },`;
+const PROPS = `${MIRROR} resources: { agent: { requests: { memory: Size.mebibytes(64) } }, gateway: { memory: Size.mebibytes(256) } },`;
 const STATUS = 'cdkrs status company --timeout 20s';
 
 let project: Project;

@@ -1,3 +1,4 @@
+import { REDIS_PORT } from '../../../src/contract/ports.js';
 import type { Deployment } from '../cluster/support/deployment.js';
 import { nodeFault } from '../cluster/support/environment.js';
 import { crash, nodeOf, replaced } from '../cluster/support/faults.js';
@@ -238,7 +239,7 @@ export class ClusterTarget {
   async deafClient(key: string, times: number, seconds: number): Promise<void> {
     const { client, kubectl } = this.deployment;
     const { passwordFile, authorityFile } = client;
-    const port = String(this.facts.masterPort);
+    const port = String(REDIS_PORT);
     const args = [this.master.metadata.name, port, passwordFile, authorityFile, key, String(times), String(seconds)];
     const options = { stdin: IN_CLIENT['deaf-client.cjs'], timeout: (seconds + 30) * 1000 };
     const answer = await kubectl.exec(client.name, 'load', ['node', '-', ...args], options);
@@ -250,7 +251,7 @@ export class ClusterTarget {
   async crowd(clients: number, seconds: number): Promise<number> {
     const { client, kubectl } = this.deployment;
     const { passwordFile, authorityFile } = client;
-    const port = String(this.facts.masterPort);
+    const port = String(REDIS_PORT);
     const servers = names(this.pods).join(',');
     const args = [servers, port, passwordFile, authorityFile, String(clients), String(seconds)];
     const options = { stdin: IN_CLIENT['crowd.cjs'], timeout: (seconds + 30) * 1000 };

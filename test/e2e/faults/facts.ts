@@ -7,8 +7,6 @@ export interface Facts {
   readonly profile: ProfileName;
   readonly engine: EngineKind;
   readonly image: string;
-  /** The port on which applications reach the master. In `durable`, it is the relay's. */
-  readonly masterPort: number;
   /** In milliseconds. */
   readonly downAfter: number;
   /** `min-replicas-max-lag` in milliseconds, or 0 if writes require no replica. */

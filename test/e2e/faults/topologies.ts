@@ -6,7 +6,6 @@ import { Profile } from '../../../src/constructs/server/profile.js';
 import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { Engine, type EngineKind } from '../../../src/contract/engine/engine.js';
-import { REDIS_PORT, RELAY_MASTER_PORT } from '../../../src/contract/ports.js';
 import { EXTERNAL_HOST } from '../cluster/support/deployment.js';
 import type { KubeObject, StatefulSet } from '../cluster/support/objects.js';
 import { RenderedTopology } from '../cluster/support/rendered-topology.js';
@@ -98,7 +97,6 @@ export function factsOf(manifest: RenderedTopology, profile: ProfileName): Facts
     profile,
     engine: manifest.setting('ENGINE') as EngineKind,
     image: manifest.image,
-    masterPort: profile === 'durable' ? RELAY_MASTER_PORT : REDIS_PORT,
     downAfter: manifest.downAfter,
     maxLag: minReplicas > 0 ? Number(manifest.setting('MAX_LAG')) * 1000 : 0,
     persistent: manifest.setting('PERSISTENT') === 'yes',

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { REDIS_PORT } from '../../../src/contract/ports.js';
 import { evaluateFault } from '../../support/load/evaluate.js';
 import { type FaultEntry, formatEntry, parseHistory } from '../../support/load/history.js';
 import { resultsFolder } from '../cluster/support/environment.js';
@@ -105,7 +106,7 @@ function startPinned(stage: Stage, { master }: ClusterTarget, slug: string, run:
   const address = Object.entries(stage.servers).find(([, host]) => host === master.metadata.name)?.[0];
   return Load.start(stage.clients.on(nodeOf(master)), `${slug}-pinned`, {
     run,
-    pinned: `${address}:${stage.facts.masterPort}`,
+    pinned: `${address}:${REDIS_PORT}`,
     pinnedName: master.metadata.name,
     writers: 1,
     first: PINNED,

@@ -19,7 +19,7 @@ itOnMachines(
   { profiles: ALL_PROFILES, always: 'durable on valkey' },
   async (trial) => {
     const { machines, rehearsal, master } = trial;
-    const heal = machines.network.drop({ to: master, port: rehearsal.endpoints.redisPort });
+    const heal = machines.network.drop({ to: master, port: rehearsal.endpoints.serverPort });
     await untilReplaced(trial);
     await keepsWriting(trial, 6000);
     heal();

@@ -1,6 +1,6 @@
 import type { RehearsalEndpoints } from '../../../src/cli/rehearse/endpoints.js';
 import { discoveryOf } from '../../../src/cli/rehearse/view.js';
-import { RELAY_MASTER_PORT } from '../../../src/contract/ports.js';
+import { REDIS_PORT } from '../../../src/contract/ports.js';
 import { MasterWatch } from '../../../src/redis/master-watch.js';
 import { describe } from '../../../src/redis/outcome.js';
 import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
@@ -45,7 +45,7 @@ class RelayClient implements WorkloadClient {
     } else {
       const hosts = endpoints.servers.map(endpoints.addressOf);
       let attempt = index;
-      const nextRelay = () => discovery.server(hosts[attempt++ % hosts.length] as string, RELAY_MASTER_PORT);
+      const nextRelay = () => discovery.server(hosts[attempt++ % hosts.length] as string, REDIS_PORT);
       this.connection = ReconnectingConnection.toServer(nextRelay, { retryMs: RETRY_MS });
     }
   }

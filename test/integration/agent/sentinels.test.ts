@@ -1,9 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { RELAY_MASTER_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
 import { sentinelEvents } from '../../../src/programs/agent/connections/subscription.js';
 import { SentinelOrders } from '../../../src/programs/agent/sentinel/sentinel-orders.js';
 import type { PollNeeds } from '../../../src/programs/agent/state/orders.js';
-import { Front } from '../../../src/programs/gateway/front/front.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
 import { freshAddress } from '../../support/agent/addresses.js';
 import { type EngineServer, hasEngine, PASSWORD, startServer } from '../../support/agent/engine.js';
@@ -154,27 +152,6 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
 });
 
 describe('orders to Sentinels', () => {
-  it('get the vote of a Sentinel behind a gateway, as during a rolling update to durable', async () => {
-    const master = await startServer();
-    const [own, other] = (await startSentinels(master.host, 2)) as [EngineServer, EngineServer];
-    const gateway = { host: freshAddress(), port: SENTINEL_PORT };
-    const front = new Front({
-      ...gateway,
-      sentinel: { host: other.host, port: SENTINEL_PORT },
-      addressMap: () => (address) => ({ ...address, port: RELAY_MASTER_PORT }),
-      maxConnections: 10,
-    });
-    await front.listen();
-    onTestFinished(() => front.close());
-    const context = testContext([own.host, gateway.host]);
-    const { transport, peers } = startPolling(context, { sentinels: 50 });
-    const seen = () => observedPeer(peers.sentinels, gateway.host);
-    await until(() => seen().view !== undefined, 'connected');
-    new SentinelOrders(context, transport.sentinels, peers.sentinels, AGENT_ID).requestVotes(2, 1);
-    await until(() => seen().vote !== undefined, 'it has replied');
-    expect(seen().vote).toEqual({ order: 1, leader: AGENT_ID, epoch: 2 });
-  });
-
   it('are not blocked by a hung Sentinel', async () => {
     const { orders, processes, seen } = await topology({ needs: { sentinels: 50 } });
     await until(() => [0, 1, 2].every((place) => seen(place).view), 'connected');

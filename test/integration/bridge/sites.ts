@@ -50,7 +50,7 @@ export class Site implements SiteBridge {
 
   server(pod: string): Endpoint {
     const { endpoints } = this.rehearsal;
-    return discoveryOf(endpoints, 2000).server(endpoints.addressOf(pod), endpoints.redisPort);
+    return discoveryOf(endpoints, 2000).server(endpoints.addressOf(pod), endpoints.serverPort);
   }
 
   startBridge(): void {

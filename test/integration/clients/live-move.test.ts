@@ -89,17 +89,17 @@ async function startShake(values: Record<string, string>, env: Record<string, st
 }
 
 it.for([
-  ['redis 8.8', Profile.STRICT, 6379, 6379],
-  ['valkey 8.1', Profile.DURABLE, 6380, 6381],
+  ['redis 8.8', Profile.STRICT, 6379],
+  ['valkey 8.1', Profile.DURABLE, 6381],
 ] as const)(
   'RedisShake moves a million keys of %s to a cluster under load',
   { timeout: 600_000 },
-  async ([line, profile, port, replicaPort], { skip, annotate }) => {
+  async ([line, profile, replicaPort], { skip, annotate }) => {
     const program = PROGRAMS.find(({ name }) => name.startsWith(`${line}.`));
     if (!program || !REDIS_SHAKE) return skip(`REDIS_SHAKE must be set, and ENGINES must list ${line}`);
     const props = { engine: engineOf(program), profile, memory: Size.gibibytes(1) };
     const { rehearsal, master } = await healthyRehearsal(props, { searchPath: searchPathOf(program) });
-    const { addressOf, password = '', servers } = rehearsal.endpoints;
+    const { addressOf, password = '', servers, redisPort: port } = rehearsal.endpoints;
     const source = clientOf({ host: addressOf(master), port, password });
     for (let first = 0; first < KEYS; first += BATCH) {
       await Promise.all([source.ask('EVAL', FILL, '0', String(first)), source.ask('WAIT', '2', '0')]);
@@ -110,7 +110,7 @@ it.for([
     const env = { SOURCE_PASSWORD: password, TARGET_PASSWORD: 'secret' };
     const values = {
       'production-0:6379': `${addressOf(master)}:${port}`,
-      'production-1:6379': `${addressOf(servers.find((pod) => pod !== master) as string)}:${replicaPort}`,
+      'production-1:6381': `${addressOf(servers.find((pod) => pod !== master) as string)}:${replicaPort}`,
       'NEW-CLUSTER:6379': `127.0.0.1:${nodes[0]?.port}`,
       '"default"': '"app"',
       'redis-cli': cliOf(program),

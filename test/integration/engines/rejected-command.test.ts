@@ -42,8 +42,8 @@ it('the head of a standby exits at a command that fails, and then gets the write
   }
   // A value of another type makes the command fail on the head, as a missing module would.
   const head = rehearsal.servers[0] as string;
-  const { addressOf, redisPort, password } = rehearsal.endpoints;
-  const client = clientOf({ host: addressOf(head), port: redisPort, password });
+  const { addressOf, serverPort, password } = rehearsal.endpoints;
+  const client = clientOf({ host: addressOf(head), port: serverPort, password });
   const setReadOnly = (value: string) => client.ask('CONFIG', 'SET', 'replica-read-only', value);
   await Promise.all([setReadOnly('no'), client.ask('RPUSH', 'log', 'wrong'), setReadOnly('yes')]);
   await east.onMaster(...APPEND);

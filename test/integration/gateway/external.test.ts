@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { CertificateAuthority } from '../../../src/cli/rehearse/certificates.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { EXTERNAL_FRONT_PORT, RELAY_MASTER_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
+import { EXTERNAL_FRONT_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
 import { Network, Profile, type RedisSentinelProps, Sentinels, Tls } from '../../../src/index.js';
 import { ask } from '../../../src/redis/connection.js';
 import type { TlsConnectOptions } from '../../../src/redis/endpoint.js';
@@ -28,16 +28,16 @@ const askMaster = (rehearsal: Rehearsal, tls?: TlsConnectOptions, port = EXTERNA
 const externalAddress = ({ servers }: Rehearsal, pod: string) => [HOST, String(30101 + 3 * servers.indexOf(pod))];
 
 describe('a rehearsed topology with access.external', () => {
-  it.each<[string, RedisSentinelProps, number]>([
-    ['separate Sentinels', { sentinels: Sentinels.separate({ count: 3 }) }, 6379],
-    ['the durable profile', { profile: Profile.DURABLE }, RELAY_MASTER_PORT],
+  it.each<[string, RedisSentinelProps]>([
+    ['separate Sentinels', { sentinels: Sentinels.separate({ count: 3 }) }],
+    ['the durable profile', { profile: Profile.DURABLE }],
   ])(
     'returns external addresses only to external clients, with %s',
-    async (_, props, masterPort) => {
+    async (_, props) => {
       const { rehearsal, master } = await healthyRehearsal({ ...EXPOSED, ...props });
       expect(await askMaster(rehearsal)).toMatchObject({ reply: externalAddress(rehearsal, master) });
       expect(await askMaster(rehearsal, undefined, SENTINEL_PORT)).toMatchObject({
-        reply: [rehearsal.endpoints.addressOf(master), String(masterPort)],
+        reply: [rehearsal.endpoints.addressOf(master), '6379'],
       });
       const others = JSON.stringify(await askSentinel(rehearsal, EXTERNAL_FRONT_PORT, 'SENTINELS', undefined));
       for (const port of [30103, 30106]) expect(others).toContain(`"ip","${HOST}","port","${port}"`);

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
+import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Front, type FrontOptions } from '../../../src/programs/gateway/front/front.js';
 import type { AddressMapper } from '../../../src/programs/gateway/front/reply-rewriter.js';
@@ -7,7 +8,7 @@ import { ask } from '../../../src/redis/connection.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 import { Parser } from '../../../src/redis/parser.js';
 import { freshAddress } from '../../support/agent/addresses.js';
-import { type EngineServer, hasEngine, PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
+import { type EngineServer, hasEngine, PASSWORD, PORT, startServer, temporary } from '../../support/agent/engine.js';
 import { startSentinels } from '../../support/agent/sentinel.js';
 
 const PORTS = { master: 1, replica: 2, sentinel: 3 };
@@ -111,10 +112,23 @@ describe('the front', () => {
   });
 
   it('limits connections, and frees those that send nothing', async () => {
-    const { front, open, ping } = await started({ maxConnections: 2, greetingTimeoutMs: 500 });
+    const onLimit = vi.fn();
+    const { front, open, ping } = await started({ maxConnections: 2, greetingTimeoutMs: 500, onLimit });
     await Promise.all([open(), open(), open()].map(closed));
     expect(front.dropped['connection-limit']).toBe(1);
+    expect(onLimit.mock.calls).toEqual([['connection-limit']]);
     expect(await ping()).toMatchObject({ reply: 'PONG' });
+  });
+
+  it("waits while the backlog of Sentinel's socket is full", async () => {
+    const path = join(temporary(), 'sentinel.sock');
+    const busy = await startServer({}, '--unixsocket', path, '--tcp-backlog', '1');
+    const { front, open } = await started({ sentinel: { path } });
+    busy.process.kill('SIGSTOP');
+    const replies = Array.from({ length: 8 }, () => send(open(), `AUTH ${PASSWORD}`));
+    await vi.waitFor(() => expect(front.connections).toBe(2), TIMEOUT_MS);
+    busy.process.kill('SIGCONT');
+    await vi.waitFor(() => expect(replies.flat()).toEqual(Array(8).fill('OK')), TIMEOUT_MS);
   });
 
   it('closes its connections when Sentinel exits', async () => {

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { connect } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SourceLink } from '../../../src/programs/replication/source-link.js';
@@ -29,12 +29,18 @@ const busyFor = (ms: number) => `
   local stop = now() + ${ms * 1000}
   while now() < stop do end`;
 
+async function logIn(socket: Socket): Promise<void> {
+  for (const command of [['AUTH', 'secret'], ['DBSIZE']]) {
+    socket.write(encode(command));
+    await once(socket, 'data');
+  }
+}
+
 describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
   it('holds writes and reads until a peer has confirmed, and ignores other replicas', async () => {
-    const { master, replica, connection, client, isHeld } = await relayedMaster(program);
+    const { master, replica, connection, admitted, isHeld } = await relayedMaster(program);
     const archive = await replicaOf(master, 'archive');
-    const reader = client();
-    await reader.ready;
+    const reader = await admitted();
     await stall(replica);
     const write = connection.send(['SET', 'key', 'new']);
     await until(async () => expect(await archive.ask('GET', 'key')).toBe('new'));
@@ -102,15 +108,14 @@ describe('the relay', () => {
     ['a script', ['EVAL', `${busyFor(1300)} return redis.call('SET', 'key', 1)`, '0']],
     ['a write pause', ['CLIENT', 'PAUSE', '1300', 'WRITE']],
   ] as const)('keeps all connections during %s that outlasts the timeout', async ([, command]) => {
-    const { master, connection, client, reasons } = await relayedMaster(undefined, { timeoutMs: 1000 });
+    const { master, connection, admitted, reasons } = await relayedMaster(undefined, { timeoutMs: 1000 });
     await master.ask('CONFIG', 'SET', 'busy-reply-threshold', '100');
-    const reader = client();
-    await reader.ready;
+    const reader = await admitted();
     const done = connection.send(command);
     // Both a script and a pause keep this write from succeeding promptly.
     await until(async () => expect((await ask(master.endpoint, ['SET', 'probe', '1'], 100)).kind).not.toBe('reply'));
-    // The OK for MULTI needs a confirmation, unlike a BUSY error.
-    expect(await reader.send(['MULTI'])).toMatchObject({ reply: 'OK' });
+    // The OK for WATCH needs a confirmation, unlike a BUSY error.
+    expect(await reader.send(['WATCH', 'key'])).toMatchObject({ reply: 'OK' });
     expect([await done, reasons()]).toMatchObject([{ reply: 'OK' }, []]);
   });
 
@@ -145,8 +150,7 @@ describe('the relay', () => {
     const { replica, ports, isHeld } = await relayedMaster();
     const socket = connect({ host, port: ports.master });
     onTestFinished(() => void socket.destroy());
-    socket.write(encode(['AUTH', 'secret']));
-    await once(socket, 'data');
+    await logIn(socket);
     await stall(replica);
     socket.write(encode(['AUTH', 'secret']) + encode(['INCR', 'counter']));
     expect(await isHeld(once(socket, 'data'))).toBe(true);
@@ -180,10 +184,9 @@ describe('the relay', () => {
   it('delivers the held replies of a crashed master only if the new master has confirmed their data', async () => {
     const master = await server();
     const [heir, other] = await Promise.all([replicaOf(master, PEER_A), replicaOf(master, PEER_B)]);
-    const { client, ports, heldBytes, isHeld } = await relayTo(master, { required: 2 });
-    await relayTo(heir, {}, PEER_A, ports.read);
-    const connection = client();
-    await connection.ready;
+    const { admitted, ports, heldBytes, isHeld } = await relayTo(master, { required: 2 });
+    await relayTo(heir, {}, { host: PEER_A, readPort: ports.read });
+    const connection = await admitted();
     await stall(other);
     const inherited = connection.send(['SET', 'key', 'inherited']);
     await until(async () => expect([await heir.ask('GET', 'key'), heldBytes()]).toEqual(['inherited', 5]));
@@ -201,10 +204,9 @@ describe('the relay', () => {
   it("closes a connection whose request waits on a hung master, once the master's peer has replaced it", async () => {
     const master = await server();
     const [heir, other] = await Promise.all([replicaOf(master, PEER_A), replicaOf(master, PEER_B)]);
-    const { client, ports, reasons } = await relayTo(master);
-    await relayTo(heir, {}, PEER_A, ports.read);
-    const connection = client();
-    await connection.ready;
+    const { admitted, ports, reasons } = await relayTo(master);
+    await relayTo(heir, {}, { host: PEER_A, readPort: ports.read });
+    const connection = await admitted();
     master.freeze();
     const read = connection.send(['GET', 'key'], 20_000);
     await heir.ask('REPLICAOF', 'NO', 'ONE');
@@ -215,9 +217,8 @@ describe('the relay', () => {
   it('needs two peers if two are required', async () => {
     const master = await server();
     const [, second] = await Promise.all([replicaOf(master, PEER_A), replicaOf(master, PEER_B)]);
-    const { client, isHeld } = await relayTo(master, { required: 2 });
-    const connection = client();
-    await connection.ready;
+    const { admitted, isHeld } = await relayTo(master, { required: 2 });
+    const connection = await admitted();
     await stall(second);
     const write = connection.send(['SET', 'key', '1']);
     expect(await isHeld(write)).toBe(true);
@@ -225,13 +226,20 @@ describe('the relay', () => {
     expect(await write).toMatchObject({ reply: 'OK' });
   });
 
-  it('closes the connection if no peer confirms in time, and recovers afterwards', async () => {
-    const { replica, connection, client, reasons, heldBytes } = await relayedMaster(undefined, { timeoutMs: 1500 });
+  it('closes the connections of a master that is cut off, and recovers afterwards', async () => {
+    const { replica, connection, client, ports, reasons, heldBytes } = await relayedMaster(undefined, {
+      timeoutMs: 1000,
+    });
+    for (const peer of [PEER_A, PEER_B]) {
+      const silent = createServer((socket) => socket.on('error', () => {}).resume()).listen(ports.read, peer);
+      onTestFinished(() => void silent.close());
+    }
     await stall(replica);
     expect(await connection.send(['SET', 'key', '1'])).toMatchObject({ kind: 'refused' });
     expect([reasons(), heldBytes()]).toEqual([['unconfirmed'], 0]);
+    expect(await client().send(['SET', 'key', '2'])).toMatchObject({ message: expect.stringMatching(/^NOREPLICAS /) });
     await resume(replica);
-    expect(await client().send(['PING'])).toMatchObject({ reply: 'PONG' });
+    expect(await client().send(['GET', 'key'])).toMatchObject({ reply: '1' });
   });
 
   it('discards held replies when the master is demoted, and then serves no reads of its unconfirmed data', async () => {
@@ -243,21 +251,23 @@ describe('the relay', () => {
     expect(await write).toMatchObject({ kind: 'refused' });
     expect(await master.ask('GET', 'key')).toBe('lost');
     for (const port of ['master', 'read'] as const)
-      expect(await client(port).send(['GET', 'key'])).toMatchObject({ kind: 'refused' });
+      expect(await client(port).send(['GET', 'key'])).toMatchObject({ message: expect.stringMatching(/^MASTERDOWN /) });
   });
 
   it('closes a connection from before a demotion, even if the server has become master again', async () => {
     const { master, connection, reasons } = await relayedMaster();
     await master.ask('REPLICAOF', host, '1');
     await master.ask('REPLICAOF', 'NO', 'ONE');
-    expect(await connection.send(['PING'])).toMatchObject({ kind: 'refused' });
+    expect(await connection.send(['GET', 'key'])).toMatchObject({ kind: 'refused' });
     expect(reasons()).toEqual(['role-changed']);
   });
 
   it('serves a replica only on the read port, and acknowledges no unconfirmed write after its promotion', async () => {
     const replica = await replicaOf(await server(), PEER_A);
     const { client } = await relayTo(replica, { timeoutMs: 1500 });
-    expect(await client('master').send(['GET', 'linked'])).toMatchObject({ kind: 'refused' });
+    expect(await client('master').send(['GET', 'linked'])).toMatchObject({
+      message: expect.stringMatching(/^READONLY /),
+    });
     const reader = client('read');
     expect(await reader.send(['GET', 'linked'])).toMatchObject({ reply: PEER_A });
     await replica.ask('REPLICAOF', 'NO', 'ONE');
@@ -275,8 +285,7 @@ describe('the relay', () => {
     const { master, replica, connection, ports, heldBytes, isHeld } = await relayedMaster();
     const socket = connect({ host, port: ports.master });
     onTestFinished(() => void socket.destroy());
-    socket.write(encode(['AUTH', 'secret']));
-    await once(socket, 'data');
+    await logIn(socket);
     await stall(replica);
     // The pause delays the marker, as a slow disk would.
     void connection.send(['SET', 'key', '1']);
@@ -317,9 +326,8 @@ describe('the relay', () => {
   });
 
   it('keeps a blocked client while the server closes idle connections', { tags: 'long' }, async () => {
-    const { master, connection, client } = await relayedMaster();
-    const worker = client();
-    await worker.ready;
+    const { master, connection, client, admitted } = await relayedMaster();
+    const worker = await admitted();
     const popped = worker.send(['BLPOP', 'jobs', '0']);
     await master.ask('CONFIG', 'SET', 'timeout', '2');
     await connection.closed;
@@ -387,7 +395,6 @@ describe('the relay', () => {
 
   it('forwards no request during a slow drain, or right after it', async () => {
     const { master, replica, relay, connection } = await relayedMaster();
-    await connection.ready;
     await stall(replica);
     const drained = relay.drain();
     const write = connection.send(['SET', 'key', 'late']);
@@ -400,8 +407,7 @@ describe('the relay', () => {
   });
 
   it('serves reads as soon as the drained master has become a replica', async () => {
-    const [{ master, relay, connection, client }, newMaster] = await Promise.all([relayedMaster(), server()]);
-    await connection.ready;
+    const [{ master, relay, client }, newMaster] = await Promise.all([relayedMaster(), server()]);
     await newMaster.ask('SET', 'key', 'new');
     // The timer that would end the suspension never fires.
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });

@@ -3,11 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { serverBindOf } from '../../../src/programs/agent/clients/relay-access.js';
 import { ask } from '../../../src/redis/connection.js';
 import { encode } from '../../../src/redis/encode.js';
 import { replicaPeers } from '../../../src/redis/sentinel.js';
-import { freshAddress } from '../../support/agent/addresses.js';
 import { temporary } from '../../support/agent/engine.js';
 import { freePort } from '../../support/free-port.js';
 import { own } from '../../support/own-processes.js';
@@ -18,6 +16,7 @@ import {
   relayedMaster,
   relayTo,
   replicaOf,
+  resume,
   server,
   stall,
   until,
@@ -25,10 +24,10 @@ import {
 } from './relayed-servers.js';
 
 /** Starts a Sentinel that reconfigures a false replica after 0.4 s instead of 8 s. Returns a query for its replicas. */
-async function startSentinel(master: PlainServer, masterHost: string) {
+async function startSentinel(master: PlainServer, relayPort: number) {
   const port = await freePort();
   const file = join(temporary(), 'sentinel.conf');
-  const monitor = `sentinel monitor cache ${masterHost} ${master.port} 2\nsentinel auth-pass cache secret`;
+  const monitor = `sentinel monitor cache ${host} ${relayPort} 2\nsentinel auth-pass cache secret`;
   writeFileSync(file, `bind ${host}\nport ${port}\n${monitor}\n`);
   const sentinel = own(spawn(master.program.path, [file, '--sentinel'], { stdio: 'ignore' }));
   onTestFinished(() => void sentinel.kill('SIGKILL'));
@@ -47,20 +46,12 @@ async function calls(server: PlainServer, command: string): Promise<number> {
 
 const confirmations = (master: PlainServer) => calls(master, 'spublish');
 
-/** The relay delays an echo by 100 ms. */
-const ECHOES_PER_SECOND = 10;
-/** A replica's `REPLCONF ACK` gets no reply, so the relay checks every 250 ms whether the server hangs. */
-const HANG_CHECKS_PER_SECOND = 4;
-
-/** Waits until only the relay's timers cause confirmations. A loop causes about one for each round trip of the test. */
+/** Waits until confirmations have stopped. A loop causes about one for each round trip of the test. */
 function untilCalm(master: PlainServer) {
   return until(async () => {
-    const start = performance.now();
     const before = await confirmations(master);
     for (let trip = 0; trip < 200; trip++) await master.ask('ROLE');
-    const count = (await confirmations(master)) - before;
-    const seconds = (performance.now() - start) / 1000;
-    expect(count).toBeLessThan(4 + seconds * (ECHOES_PER_SECOND + HANG_CHECKS_PER_SECOND));
+    expect(await confirmations(master)).toBe(before);
   });
 }
 
@@ -68,17 +59,15 @@ describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
   const tier = program === RELAYED_PROGRAMS[0] ? {} : { tags: 'long' };
 
   it('never lets Sentinel take the master for a relayed replica', tier, async () => {
-    const podIp = freshAddress();
-    const bind = serverBindOf({ bind: '* -::*', local: host, podIps: [podIp] });
-    const master = await server(program, { config: ['--bind', ...bind.split(' ')] });
+    const master = await server(program);
     await replicaOf(master, PEER_A);
-    const { ports } = await relayTo(master, {}, '0.0.0.0');
+    const { ports } = await relayTo(master, {}, { host: '0.0.0.0' });
     const announced = [master.port, ports.master];
     const config = (port: number) => ['--replicaof', host, `${ports.master}`, '--replica-announce-port', `${port}`];
     const strangers = await Promise.all(announced.map((port) => server(program, { config: config(port) })));
-    const replicas = await startSentinel(master, podIp);
-    const listed = async () => (await replicas()).filter(({ port }) => announced.includes(port));
-    await until(async () => expect(await listed()).toHaveLength(2));
+    await until(async () => expect(await master.ask('INFO', 'replication')).toContain('connected_slaves:3'));
+    const replicas = await startSentinel(master, ports.master);
+    await until(async () => expect((await replicas()).map(({ host }) => host)).toEqual([PEER_A]));
     // The Sentinel reconfigures a false replica after four of these hello messages.
     const enough = (await calls(master, 'publish')) + 15;
     await until(async () => expect(await calls(master, 'publish')).toBeGreaterThanOrEqual(enough));
@@ -112,8 +101,9 @@ describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
 
     await stall(replica);
     monitor.write(encode(['RESET']) + encode(['AUTH', 'secret']) + encode(['INCRBY', 'counter', '77']));
-    await until(async () => expect(await master.ask('GET', 'counter')).toBe('77'));
     await untilWaitsFail(master, () => received.includes(':77\r\n'));
     expect(received).not.toContain(':77\r\n');
+    await resume(replica);
+    await until(() => expect(received).toContain(':77\r\n'));
   });
 });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { RelayAccess, RelayEvent } from '../../../src/contract/relay.js';
-import { startRelay } from '../../../src/programs/gateway/relay/start.js';
+import { type RelaySettings, startRelay } from '../../../src/programs/gateway/relay/start.js';
 import { Connection, type ConnectionOptions } from '../../../src/redis/connection.js';
 import { freePort } from '../../support/free-port.js';
 import { server as plainServer } from '../backup/servers.js';
@@ -44,15 +44,19 @@ export async function untilWaitsFail(master: PlainServer, isOver = () => false):
   await until(async () => isOver() || expect(await waits()).toBeGreaterThanOrEqual(enough));
 }
 
-export async function relayTo(own: PlainServer, access: Partial<RelayAccess> = {}, bind = host, readPort?: number) {
+export async function relayTo(
+  own: PlainServer,
+  access: Partial<RelayAccess> = {},
+  { readPort, ...settings }: Partial<RelaySettings> & { readPort?: number } = {},
+) {
   const folder = mkdtempSync(join(tmpdir(), 'relay-'));
   const accessFile = join(folder, 'relay.json');
   const defaults: RelayAccess = { password: 'secret', peers: [PEER_A, PEER_B], required: 1, timeoutMs: 20_000 };
   writeFileSync(accessFile, JSON.stringify({ ...defaults, ...access }));
-  const ports = { master: await freePort(), read: readPort ?? (await freePort()) };
+  const ports = settings.ports ?? { master: await freePort(), read: readPort ?? (await freePort()), member: own.port };
   const events: RelayEvent[] = [];
   const relay = await startRelay(
-    { server: { host, port: own.port }, host: bind, ports, accessFile, bufferBytes: BUFFER_BYTES },
+    { serverSocket: own.socket, host, ports, accessFile, bufferBytes: BUFFER_BYTES, maxConnections: 2000, ...settings },
     (event) => events.push(event),
   );
   onTestFinished(() => {
@@ -61,6 +65,12 @@ export async function relayTo(own: PlainServer, access: Partial<RelayAccess> = {
   });
   const client = (role: 'master' | 'read' = 'master', options?: ConnectionOptions) =>
     Connection.open({ host, port: ports[role], password: 'secret', connectTimeoutMs: 20_000 }, options);
+  /** Returns a client of the master that has already sent a command for data. */
+  const admitted = async (options?: ConnectionOptions) => {
+    const connection = client('master', options);
+    expect(await connection.send(['DBSIZE'])).toMatchObject({ kind: 'reply' });
+    return connection;
+  };
   const metric = (name: string) => relay.metrics().find((family) => family.name === name)?.samples[0]?.[1] ?? 0;
   const reasons = () => events.map(({ reason }) => reason);
   const heldBytes = () => metric('relay_held_bytes');
@@ -76,14 +86,16 @@ export async function relayTo(own: PlainServer, access: Partial<RelayAccess> = {
     await untilWaitsFail(master, isDelivered);
     return !isDelivered() && heldBytes() >= bytes;
   };
-  return { relay, ports, client, reasons, heldBytes, isHeld };
+  return { relay, ports, client, admitted, reasons, heldBytes, isHeld };
 }
 
-export async function relayedMaster(program?: Program, access?: Partial<RelayAccess>) {
+export async function relayedMaster(
+  program?: Program,
+  access?: Partial<RelayAccess>,
+  settings?: Partial<RelaySettings>,
+) {
   const master = await server(program);
   const replica = await replicaOf(master, PEER_A);
-  const relayed = await relayTo(master, access);
-  const connection = relayed.client();
-  expect(await connection.ready).toMatchObject({ kind: 'reply' });
-  return { master, replica, connection, ...relayed };
+  const relayed = await relayTo(master, access, settings);
+  return { master, replica, connection: await relayed.admitted(), ...relayed };
 }

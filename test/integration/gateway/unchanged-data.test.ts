@@ -34,9 +34,8 @@ describe.for(RELAYED_PROGRAMS.filter(({ name }) => !name.startsWith('redis 7.0')
     await master.ask('SET', 'expiring', 'old', 'PX', '100');
     await master.ask('SET', 'key', 'old');
     await rewriteAndResetStatistics(master);
-    const { client, isHeld } = await relayTo(master);
-    const reader = client();
-    await reader.ready;
+    const { admitted, isHeld } = await relayTo(master);
+    const reader = await admitted();
     await replica.ask('CONFIG', 'SET', 'appendonly', 'no');
     await master.ask('PUBLISH', 'news', 'This changes the offset, but no data.');
     expect(await reader.send(['GET', 'key'])).toMatchObject({ reply: 'old' });

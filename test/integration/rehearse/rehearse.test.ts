@@ -38,12 +38,9 @@ test('exits with 1 if the verification fails, prints the failure, and keeps the 
   rmSync(folder, { recursive: true });
 });
 
-test.each([
-  { profile: Profile.ASYNC, masterPort: 6379 },
-  { profile: Profile.DURABLE, masterPort: 6380 },
-])(
-  'keeps a topology running on request, and prints the port $masterPort for clients',
-  async ({ profile, masterPort }) => {
+test.each(['ASYNC', 'DURABLE'] as const)(
+  'keeps a topology running on request, and prints the ports for clients, with %s',
+  async (name) => {
     const lines: string[] = [];
     const detail = (name: string) => new RegExp(`^ {2}${name} {2,}(\\S+)$`, 'm').exec(lines.join('\n'))?.[1] ?? '';
     let outcome: unknown;
@@ -52,11 +49,11 @@ test.each([
       outcome = await ask({ host, port: Number(port), password: detail('password') }, ['SET', 'mine', '1'], 5000);
     };
     expect(
-      await rehearse(objectsOf({ profile }), { print: (line) => lines.push(line), keepUntil }),
+      await rehearse(objectsOf({ profile: Profile[name] }), { print: (line) => lines.push(line), keepUntil }),
       lines.join('\n'),
     ).toBe(0);
     expect(outcome).toMatchObject({ kind: 'reply', reply: 'OK' });
-    expect(detail('master')).toContain(`:${masterPort}`);
+    expect(detail('master')).toMatch(/:6379$/);
     expect(detail('Sentinels')).toMatch(/:26379$/);
     expect(lines.join('\n')).not.toContain('killed');
   },

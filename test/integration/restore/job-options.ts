@@ -13,7 +13,7 @@ export function jobOptions({ endpoints, servers }: Rehearsal, request: string, b
   return {
     topology: {
       agents: hosts.map((host) => ({ host, port: endpoints.agentPort })),
-      servers: hosts.map((host) => ({ host, port: endpoints.redisPort, password })),
+      servers: hosts.map((host) => ({ host, port: endpoints.serverPort, password })),
       password,
     },
     feed: { host: '127.0.0.1', port: 0, password },

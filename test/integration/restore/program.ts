@@ -42,7 +42,7 @@ export async function runBackupProgram(
     POD_IP: '127.0.0.1',
     AGENT_PORT: `${endpoints.agentPort}`,
     FEED_PORT: `${await freePort()}`,
-    TOPOLOGY_SERVERS: addresses(endpoints.servers, endpoints.redisPort),
+    TOPOLOGY_SERVERS: addresses(endpoints.servers, endpoints.serverPort),
     ...(password !== undefined && { TOPOLOGY_PASSWORD_FILE: file('password', password) }),
     ...(tls && { TOPOLOGY_TLS_DIR: folder, TOPOLOGY_TLS_CLIENT: 'yes' }),
     ...variables,

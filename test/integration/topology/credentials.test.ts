@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { EXTERNAL_FRONT_PORT, RELAY_MASTER_PORT, RELAY_READ_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
+import { EXTERNAL_FRONT_PORT, REDIS_PORT, RELAY_READ_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
 import { Auth, Drill, Engine, ExternalRedis, Network, Profile, type RedisSentinelProps } from '../../../src/index.js';
 import { hashOf } from '../../../src/programs/agent/secrets/passwords.js';
 import { readSettings as readBridgeSettings } from '../../../src/programs/bridge/settings.js';
@@ -109,15 +109,15 @@ type Topology = Awaited<ReturnType<typeof start>>;
 
 /** Returns the ports that take a login, by their name in the table. */
 async function loginPortsOf({ rehearsal, master, replica }: Topology): Promise<Record<string, Address[]>> {
-  const { addressOf, redisPort, sentinelPort, frontPort } = rehearsal.endpoints;
+  const { addressOf, serverPort, sentinelPort, frontPort } = rehearsal.endpoints;
   const on = (pod: string, ...ports: number[]) => ports.map((port) => ({ host: addressOf(pod), port }));
-  const relays = frontPort ? [...on(master, RELAY_MASTER_PORT), ...on(replica, RELAY_READ_PORT)] : [];
+  const relays = frontPort ? [...on(master, REDIS_PORT), ...on(replica, RELAY_READ_PORT)] : [];
   const standby = objectsOf({ auth: PROPS.auth, standbyOf: { server: 'other.example.com' } });
   const { bridge } = readBridgeSettings(feederEnvironment(standby, 'bridge', NEW));
   const migration = objectsOf({ auth: PROPS.auth, migrateFrom: ExternalRedis.server('source.example.com') });
   const mover = readEnvironment(feederEnvironment(migration, 'mover', NEW), feederOptions);
   return {
-    servers: [...on(master, redisPort), ...on(replica, redisPort), ...relays],
+    servers: [...on(master, serverPort), ...on(replica, serverPort), ...relays],
     sentinels: on(master, sentinelPort, SENTINEL_PORT, EXTERNAL_FRONT_PORT),
     'the feed': [await startFeed(mover.feed), await startFeed(bridge.feed)],
     'the bridge': [await startFeed(bridge.listener)],
@@ -170,19 +170,19 @@ function credentialsIn({ rehearsal }: Topology, text: string): string[] {
 
 /** Returns all that a user can obtain from the servers and Sentinels. */
 async function readAs({ rehearsal, master, replica }: Topology, { user, values: [password] }: Credential) {
-  const { addressOf, redisPort, sentinelPort } = rehearsal.endpoints;
+  const { addressOf, serverPort, sentinelPort } = rehearsal.endpoints;
   const at = (pod: string, port: number) => ({ host: addressOf(pod), port, user, password });
   const query = (pod: string, port: number, commands: string[]) =>
     [...commands, ...COMMON_QUERIES].map((command) => ask(at(pod, port), command.split(' '), 30_000));
   const outcomes = await Promise.all(
     [master, replica].flatMap((pod) => [
-      ...query(pod, redisPort, SERVER_QUERIES),
+      ...query(pod, serverPort, SERVER_QUERIES),
       ...query(pod, sentinelPort, SENTINEL_QUERIES),
     ]),
   );
   for (const outcome of outcomes)
     expect(outcome.kind, JSON.stringify(outcome).slice(0, 200)).toBeOneOf(['reply', 'denied']);
-  return JSON.stringify(outcomes) + (await poseAsReplica(at(master, redisPort)));
+  return JSON.stringify(outcomes) + (await poseAsReplica(at(master, serverPort)));
 }
 
 it.for<[string, 'redis' | 'valkey', RedisSentinelProps]>([
@@ -195,7 +195,7 @@ it.for<[string, 'redis' | 'valkey', RedisSentinelProps]>([
     if (!hasEngine(engine)) skip(`${engine}-server is not installed`);
     const topology = await start(props);
     const { rehearsal, objects, master, replica } = topology;
-    const { addressOf, redisPort, sentinelPort } = rehearsal.endpoints;
+    const { addressOf, serverPort, sentinelPort } = rehearsal.endpoints;
     // Only `durable` has the user `gateway`.
     const credentials = CREDENTIALS.filter(({ name }) => name !== 'gateway' || profile === 'durable');
     const users = credentials.filter(({ user }) => user !== undefined);
@@ -228,7 +228,7 @@ it.for<[string, 'redis' | 'valkey', RedisSentinelProps]>([
     const revealed = documented('### What each password opens', 2, profile);
     const texts = await Promise.all(users.map((credential) => readAs(topology, credential)));
     for (const [index, { name, user, values }] of users.entries()) {
-      const logins = await poseAsMaster({ host: addressOf(replica), port: redisPort, user, password: values[0] });
+      const logins = await poseAsMaster({ host: addressOf(replica), port: serverPort, user, password: values[0] });
       const found = credentialsIn(topology, `${texts[index]}${events[index]?.received()}${logins}`);
       expect
         .soft(

@@ -8,7 +8,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { signalAll } from '../../../src/cli/rehearse/processes.js';
 import { rootCauses } from '../../../src/cli/status/evaluation.js';
 import { connectionFindings } from '../../../src/cli/status/routing-findings.js';
-import { GATEWAY_PORT, RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../../src/contract/ports.js';
+import { GATEWAY_PORT, MEMBER_REDIS_PORT, REDIS_PORT, RELAY_READ_PORT } from '../../../src/contract/ports.js';
 import { RELAY_ACCESS_FILE } from '../../../src/contract/relay.js';
 import { Drill, Engine, Profile, Tls } from '../../../src/index.js';
 import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
@@ -24,8 +24,12 @@ import { SHOP, startWithUsers } from './support/users.js';
 
 const DURABLE = { profile: Profile.DURABLE };
 
-it('passes its verification, and reports every executed write as done in a switchover', async () => {
+it('passes its verification beside another one, and reports every executed write as done in a switchover', async () => {
   const { rehearsal, master } = await healthyRehearsal(DURABLE);
+  // The checks of a second verification pod connect like this.
+  const socket = connect({ host: rehearsal.endpoints.addressOf(master), port: REDIS_PORT, localAddress: '127.9.9.9' });
+  onTestFinished(() => void socket.destroy());
+  await once(socket, 'connect');
   const verified = await rehearsal.verify();
   expect(verified?.output).toMatch(/relay-addresses.*held-replies.*no-bypass/s);
   expect(verified).toMatchObject({ code: 0 });
@@ -113,7 +117,11 @@ it('works with TLS and users, also after a new password and a restart of the gat
 
 it('fails its verification while a client bypasses the relay', { tags: 'long' }, async () => {
   const { rehearsal, master } = await healthyRehearsal(DURABLE);
-  const socket = connect({ host: rehearsal.endpoints.addressOf(master), port: 6379, localAddress: '127.9.9.9' });
+  const socket = connect({
+    host: rehearsal.endpoints.addressOf(master),
+    port: MEMBER_REDIS_PORT,
+    localAddress: '127.9.9.9',
+  });
   onTestFinished(() => void socket.destroy());
   await once(socket, 'connect');
   expect(await rehearsal.verify()).toMatchObject({ code: 1, output: expect.stringContaining('127.9.9.9 connected') });
@@ -156,7 +164,7 @@ it('runs a slow script once, although ioredis resends commands after a disconnec
   const { addressOf, password } = rehearsal.endpoints;
   let closed = 0;
   const open = async () => {
-    const client = new Redis({ host: addressOf(master), port: RELAY_MASTER_PORT, password });
+    const client = new Redis({ host: addressOf(master), port: REDIS_PORT, password });
     onTestFinished(() => client.disconnect());
     await client.ping();
     return client.on('close', () => closed++);

@@ -35,14 +35,14 @@ it(
     // The agents are paused, so that the replicas reconnect before an election detaches them.
     for (const pod of replicas) rehearsal.signalAgent(pod, 'SIGSTOP');
     await rehearsal.crashPod(master);
-    const { redisPort } = rehearsal.endpoints;
+    const { serverPort } = rehearsal.endpoints;
     const sockets: Socket[] = [];
     const route = createServer((client) => {
-      const upstream = connect(redisPort, other.rehearsal.endpoints.addressOf(other.master));
+      const upstream = connect(serverPort, other.rehearsal.endpoints.addressOf(other.master));
       for (const socket of [client, upstream]) sockets.push(socket.on('error', () => {}));
       client.pipe(upstream).pipe(client);
     });
-    await once(route.listen(redisPort, rehearsal.endpoints.addressOf(master)), 'listening');
+    await once(route.listen(serverPort, rehearsal.endpoints.addressOf(master)), 'listening');
     await sleep(5000);
     route.close();
     for (const socket of sockets) socket.destroy();

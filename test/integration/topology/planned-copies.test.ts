@@ -28,8 +28,8 @@ const RELAY_PORT = 16_399;
 /** Makes a server whose preStop hook is running reach its master through a relay. */
 const THROUGH_RELAY = {
   source: 'election/role-changer.ts',
-  from: 'master as string, String(settings.redisPort)',
-  to: `master as string, String(readText(settings.runDir + '/hand-over.asked') === undefined ? settings.redisPort : ${RELAY_PORT})`,
+  from: 'master as string, String(settings.serverPort)',
+  to: `master as string, String(readText(settings.runDir + '/hand-over.asked') === undefined ? settings.serverPort : ${RELAY_PORT})`,
 };
 const SNAPSHOTS = { persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) };
 const VARIANTS: [string, RedisSentinelProps][] = [
@@ -78,7 +78,7 @@ async function stopSlowly(rehearsal: Rehearsal, master: string, isAgentLate: boo
   const hook = redis.execute(redis.plan.preStop ?? [], 60_000);
   const linkAtHookEnd = hook.then(async () => (await view.info(master)).master_link_status);
   const isOpen = linkAtHookEnd.then(() => sleep(RESYNC_DELAY_MS));
-  const relays = servers.map((pod) => relayTo(endpoints.addressOf(pod), endpoints.redisPort, isOpen));
+  const relays = servers.map((pod) => relayTo(endpoints.addressOf(pod), endpoints.serverPort, isOpen));
   expect(await linkAtHookEnd).toBe('down');
   if (isAgentLate) rehearsal.signalAgent(master, 'SIGSTOP');
   const hasResynced = async () => {
@@ -125,7 +125,7 @@ it('reports no snapshot that a server saved after a resync that its agent has mi
   const { view, endpoints } = rehearsal;
   rehearsal.signalAgent(other, 'SIGSTOP');
   await switchOver(rehearsal, master, replica);
-  await view.redis(other, 'REPLICAOF', endpoints.addressOf(replica), String(endpoints.redisPort));
+  await view.redis(other, 'REPLICAOF', endpoints.addressOf(replica), String(endpoints.serverPort));
   await addKeys(rehearsal, replica, 'late', 10, [other]);
   await rehearsal.container(other, 'redis').terminate(30_000);
   await rehearsal.crashPod(other);

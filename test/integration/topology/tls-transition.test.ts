@@ -81,6 +81,35 @@ it.skipIf(!hasOpenssl())(
   600_000,
 );
 
+it.skipIf(!hasOpenssl())(
+  'durable turns TLS on and off in three applies each, and loses no write',
+  async () => {
+    const props = { profile: Profile.DURABLE };
+    const { rehearsal } = await healthyRehearsal(props, { named: true });
+    const plain = rehearsal.writer({ tls: false, perSecond: 10 });
+    await enter(rehearsal, 'accept', props);
+    const { sentinels, addressOf, password, tls, masterName } = rehearsal.endpoints;
+    const sentinel = { host: addressOf(sentinels[0] as string), port: 26379, password };
+    const askMaster = (options: typeof tls) =>
+      ask({ ...sentinel, tls: options }, ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName]);
+    // Only a hostname lets a client verify the certificate.
+    expect(await askMaster(tls)).toMatchObject({ reply: [expect.stringMatching(/[a-z]/), '6379'] });
+    expect(await askMaster(undefined)).toMatchObject({ reply: [expect.stringMatching(/^[\d.]+$/), '6379'] });
+    const secure = rehearsal.writer({ tls: true, keys: 'secure:', perSecond: 10 });
+    await enter(rehearsal, 'prefer', props);
+    await acknowledged(rehearsal, plain, 20);
+    expect(await plain.report()).toMatchObject({ lost: 0 });
+    await enter(rehearsal, 'only', props);
+    expect(await admitting(rehearsal)).toEqual({ plain: 0, tls: 6 });
+    for (const stage of ['prefer', 'accept'] as const) await enter(rehearsal, stage, props);
+    await acknowledged(rehearsal, secure, 20);
+    expect(await secure.report()).toMatchObject({ lost: 0 });
+    await enter(rehearsal, 'none', props);
+    expect(await admitting(rehearsal)).toEqual({ plain: 6, tls: 0 });
+  },
+  450_000,
+);
+
 it.skipIf(!hasOpenssl()).each(['accept', 'prefer'] as const)(
   'in the stage %s, a killed master is replaced immediately, and restarted agents forward connections again',
   async (transition) => {

@@ -2,7 +2,12 @@ import { readSettings } from '../../../src/programs/agent/config/agent-settings.
 import { podConfigOf } from '../../../src/programs/agent/config/pod-config.js';
 import { type Memory, newMemory } from '../../../src/programs/agent/loop/decide/memory.js';
 import { measureLag, NO_LAG } from '../../../src/programs/agent/replication/decide/lag.js';
-import type { MasterView, ObservedState, ServerInfo } from '../../../src/programs/agent/state/observed-state.js';
+import type {
+  MasterView,
+  ObservedState,
+  PodConfig,
+  ServerInfo,
+} from '../../../src/programs/agent/state/observed-state.js';
 import { NO_DATA } from '../../../src/programs/agent/state/position.js';
 import { environment } from './environment.js';
 import { RUN, recordOf } from './protocol.js';
@@ -39,6 +44,7 @@ export interface StateOverrides {
   named?: ([string, number] | undefined)[];
   viewAt?: number;
   parts?: string;
+  plan?: Partial<PodConfig>;
   memory?: Partial<Memory>;
 }
 
@@ -49,11 +55,12 @@ export function observedState({
   named,
   viewAt = NOW - 500,
   parts,
+  plan: policy,
   memory,
 }: StateOverrides = {}) {
   const hosts = ADDRESSES.join(' ');
   const settings = readSettings(environment({ SERVERS: hosts, SENTINELS: hosts, ...(parts && { PARTS: parts }) }));
-  const plan = podConfigOf(settings, { servers: ADDRESSES, sentinels: ADDRESSES });
+  const plan = { ...podConfigOf(settings, { servers: ADDRESSES, sentinels: ADDRESSES }), ...policy };
   const views = named ?? [
     [ME, 4],
     [ME, 4],

@@ -32,6 +32,7 @@ export async function startSentinels(
       bind: me,
       port: SENTINEL_PORT,
       redisPort: PORT,
+      socket: join(dir, 'sentinel.sock'),
       dir,
       masterName: 'mymaster',
       ...epochs,

@@ -4,5 +4,6 @@ import type { TemplateFacts } from '../../../src/constructs/agent/config-templat
 export const TEMPLATE_FACTS: TemplateFacts = {
   masterName: 'mymaster',
   quorum: 2,
+  holdsReplies: false,
   auth: { servers: true, sentinels: 'same' },
 };

@@ -55,7 +55,7 @@ test('client --json prints the connection details and no password', () => {
     topology: 'development',
     masterName: 'mymaster',
     sentinelService: 'development-sentinel:26379',
-    ports: [6380, 26379],
+    ports: [6379, 26379, 6381],
     password: { name: 'development-auth', key: 'password' },
   });
 });

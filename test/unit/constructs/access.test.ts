@@ -72,7 +72,7 @@ describe('the Services', () => {
     const { one, all } = synth({ profile: Profile.ASYNC, access: { sentinel: { annotations: { a: 'b' } } } });
     expect(one('Service', 'cache-sentinel')).toMatchObject({
       metadata: { annotations: { a: 'b' } },
-      spec: { ports: [{ port: 26379, targetPort: 'sentinel' }] },
+      spec: { ports: [{ port: 26379, targetPort: 26379 }] },
     });
     expect(all('Deployment')).toEqual([]);
   });
@@ -157,7 +157,7 @@ test("each server's Service exposes every port that the proxies use", () => {
   const { data } = manifest.all('ConfigMap').find(({ data }) => 'haproxy.cfg' in data);
   const [, rolePort] = /ROLE_PORT = ([0-9]+)/.exec(data['follow.lua']) ?? [];
   const used = new Set([...config.matchAll(/^ *server .*:([0-9]+)/gm)].map(([, port]) => Number(port)));
-  expect([...used, Number(rolePort)]).toEqual([6379, 8380]);
+  expect([...used, Number(rolePort)]).toEqual([6379, 6381, 8380]);
   for (const name of ['cache-0', 'cache-1', 'cache-2']) {
     const offered = manifest.one('Service', name).spec.ports.map(({ port }: { port: number }) => port);
     expect(offered).toEqual(expect.arrayContaining([6379, 8380]));
@@ -171,7 +171,8 @@ describe('haproxy.cfg', () => {
   test('leaves the choice of servers to the Lua script', () => {
     expect(section('global')).toContain('lua-load follow.lua');
     for (const backend of ['master', 'read', 'reported']) {
-      expect(servers(backend)).toEqual([0, 1, 2].map((i) => `server cache-${i} "\${SERVER_${i}}:6379" init-addr none`));
+      const port = backend === 'read' ? 6381 : 6379;
+      expect(servers(backend)).toEqual([0, 1, 2].map((i) => `server cache-${i} "\${SERVER_${i}}:${port}" init-addr none`));
       expect(section(`backend ${backend}`).join()).toContain(
         'default-server disabled on-marked-down shutdown-sessions',
       );
@@ -241,7 +242,7 @@ describe('the NetworkPolicies', () => {
   test('allow the proxies to reach servers and agents, but not Sentinels', () => {
     const { ingress } = policy('cache-servers');
     const open = ingress.filter(({ from }: PlainObject) => JSON.stringify(from).includes('"proxy"'));
-    expect(open.flatMap((rule: PlainObject) => rule.ports)).toEqual(ports(6379, 8380));
+    expect(open.flatMap((rule: PlainObject) => rule.ports)).toEqual(ports(6379, 6381, 8380));
   });
 
   test("admit clients and metrics scrapers to the proxies, and restrict the proxies' egress", () => {
@@ -253,7 +254,7 @@ describe('the NetworkPolicies', () => {
     // The members are admitted for the connection tests of `status`.
     expect(ingress[0].from).toEqual([toServers[0], ...toServers.slice(2)]);
     expect(ingress[1].ports).toEqual(ports(8404));
-    expect(egress[0].ports).toEqual(ports(6379, 8380));
+    expect(egress[0].ports).toEqual(ports(6379, 6381, 8380));
     expect(egress[0].to[0].podSelector.matchExpressions[0].values).toEqual(['server', 'sentinel']);
     expect(egress).toHaveLength(2);
   });

@@ -90,7 +90,7 @@ const ofParts = (found: readonly string[]) => found.filter((flow) => PARTS.inclu
 
 describe('the NetworkPolicies of a topology with all components', () => {
   const manifest = synth(EVERYTHING);
-  const members = [6379, 8379, 26379].flatMap((port) => [`server:${port}`, `sentinel:${port}`]);
+  const members = [6379, 6380, 8379, 26379].flatMap((port) => [`server:${port}`, `sentinel:${port}`]);
   const proxies = ['proxy:8402', 'proxy:8403'];
 
   it.each([
@@ -145,7 +145,7 @@ describe('the NetworkPolicies of a topology with all components', () => {
 
 it('the default topology admits its clients, but no metrics scrapers or other pods', () => {
   const manifest = synth({ namespace: HERE, metrics: { exporter: true } });
-  expect(ofParts(flows(manifest, 'client')).sort()).toEqual(['server:26379', 'server:6380', 'server:8380']);
+  expect(ofParts(flows(manifest, 'client')).sort()).toEqual(['server:26379', 'server:6379', 'server:8380']);
   for (const stranger of ['client of shop', 'prometheus', 'neighbour', 'the internet']) {
     expect(ofParts(flows(manifest, stranger)), stranger).toEqual([]);
   }

@@ -20,7 +20,7 @@ async function written(props: RedisSentinelProps, change = (template: string) =>
   const containers = all('StatefulSet')[0].spec.template.spec.initContainers;
   const variables = containers
     .find(({ name }: PlainObject) => name === 'agent')
-    .env.filter(({ name }: PlainObject) => /PASSWORD_FILE|USER|TLS|PLAIN|MASTER_NAME/.test(name))
+    .env.filter(({ name }: PlainObject) => /PASSWORD_FILE|USER|TLS|PLAIN|MASTER_NAME|GATEWAY_PORT/.test(name))
     .map(({ name, value }: PlainObject) => [name, value]);
   const context = testContext(SERVERS, Object.fromEntries(variables), { password: PASSWORD });
   const { configDir, runDir, dataDir, tls, passwordFile, sentinelPassword } = context.settings;

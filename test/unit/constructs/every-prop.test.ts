@@ -215,9 +215,11 @@ describe('a topology that sets every prop', () => {
 
   test('admits metrics scrapers to agents and exporters, and limits DNS to kube-dns', () => {
     const { ingress, egress } = manifest.one('NetworkPolicy', 'every-servers').spec;
-    expect(ingress[2].ports).toEqual([{ protocol: 'TCP', port: 8379 }]);
-    expect(ingress[2].from.at(-1).namespaceSelector.matchExpressions[0].values).toEqual(['monitoring']);
-    expect(ingress.at(-1)).toEqual({ from: [ingress[2].from.at(-1)], ports: [{ protocol: 'TCP', port: 9121 }] });
+    const ruleOf = (number: number) => ingress.find(({ ports }: PlainObject) => ports[0].port === number);
+    const scrapers = ruleOf(8379).from.at(-1);
+    expect(ruleOf(8379).ports).toEqual([{ protocol: 'TCP', port: 8379 }]);
+    expect(scrapers.namespaceSelector.matchExpressions[0].values).toEqual(['monitoring']);
+    expect(ruleOf(8385)).toEqual({ from: [scrapers], ports: [8385, 9121].map((port) => ({ protocol: 'TCP', port })) });
     expect(egress.at(-1).to[0].podSelector.matchLabels).toEqual({ 'k8s-app': 'kube-dns' });
   });
 

@@ -19,20 +19,20 @@ function externalPorts(props: RedisSentinelProps): Record<string, string> {
 describe('access.external', () => {
   test('gives each pod its own node ports', () => {
     expect(externalPorts({ profile: Profile.ASYNC })).toEqual({
-      'cache-0-external': '30100>26381 30101>redis',
-      'cache-1-external': '30103>26381 30104>redis',
-      'cache-2-external': '30106>26381 30107>redis',
+      'cache-0-external': '30100>26381 30101>6379',
+      'cache-1-external': '30103>26381 30104>6379',
+      'cache-2-external': '30106>26381 30107>6379',
     });
   });
 
   test('adds a port for reads in the durable profile, and moves no other port', () => {
-    expect(externalPorts({ profile: Profile.DURABLE })['cache-1-external']).toBe('30103>26381 30104>redis 30105>6381');
+    expect(externalPorts({ profile: Profile.DURABLE })['cache-1-external']).toBe('30103>26381 30104>6379 30105>6381');
   });
 
   test('runs the gateway only beside the Sentinels if these have their own pods', () => {
     const props = { servers: 4, profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) };
     expect(externalPorts(props)).toMatchObject({
-      'cache-1-external': '30104>redis',
+      'cache-1-external': '30104>6379',
       'cache-sentinel-2-external': '30106>26381',
     });
     const sidecars = synth({ ...EXPOSED, ...props })

@@ -3,7 +3,7 @@ import * as oldest from 'cdk8s-plus-27';
 import * as newest from 'cdk8s-plus-34';
 import { Construct } from 'constructs';
 import { describe, expect, test } from 'vitest';
-import { MASTER_PROXY_PORT, REDIS_PORT, ROLE_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
+import { MASTER_PROXY_PORT, MEMBER_REDIS_PORT, REDIS_PORT, RELAY_READ_PORT, ROLE_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
 import {
   Auth,
   Network,
@@ -104,7 +104,7 @@ describe.each([
     const [egress, ingress] = ['shop', 'caches'].map((namespace) =>
       objectsOf(chart, 'NetworkPolicy').find(({ metadata }) => metadata.namespace === namespace),
     );
-    const ports = [REDIS_PORT, SENTINEL_PORT, ROLE_PORT].map((port) => ({ port, protocol: 'TCP' }));
+    const ports = [REDIS_PORT, RELAY_READ_PORT, SENTINEL_PORT, ROLE_PORT].map((port) => ({ port, protocol: 'TCP' }));
     const { podSelector } = ingress.spec;
     expect(objectsOf(Chart.of(cache), 'StatefulSet')[0].spec.template.metadata.labels).toMatchObject(
       podSelector.matchLabels,
@@ -123,7 +123,7 @@ describe.each([
     const [proxy] = objectsOf(Chart.of(cache), 'Deployment')[0].spec.template.spec.containers;
     const master = proxy.ports.find(({ containerPort }: PlainObject) => containerPort === MASTER_PROXY_PORT);
     expect(ports).toContain(master.name);
-    expect(ports).not.toContain(REDIS_PORT);
+    expect(ports).not.toContain(MEMBER_REDIS_PORT);
   });
 
   test('fails with Network.none(), unless it isolates only the client', () => {

@@ -149,7 +149,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
       });
       if (!props.resources) {
         // The requests of these sidecars are sized for their measured use. See docs/sizing.md.
-        if (container.name !== 'agent' && container.name !== 'sentinel')
+        if (!['agent', 'sentinel', 'gateway'].includes(container.name))
           expect(container.resources.limits.memory).toBe(container.resources.requests.memory);
         expect(container.resources.limits.cpu).toBeUndefined();
       }

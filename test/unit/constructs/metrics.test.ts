@@ -48,7 +48,7 @@ describe('an exporter', () => {
   test('exports no key values, and times out before a Prometheus scrape does', () => {
     expect(exporter.command).toEqual([
       '/redis_exporter',
-      '-redis.addr=redis://127.0.0.1:6379',
+      '-redis.addr=redis://127.0.0.1:6380',
       FILE,
       '-web.listen-address=:9121',
       '-connection-timeout=5s',

@@ -333,7 +333,8 @@ describe('the NetworkPolicy', () => {
       const rules = spec.ingress.filter(({ ports }: PlainObject) =>
         ports.some((port: PlainObject) => port.port === 8381),
       );
-      expect(rules).toEqual([{ from: [{ podSelector: spec.podSelector }], ports: [{ protocol: 'TCP', port: 8381 }] }]);
+      const ports = [6380, 26380, 8381].map((port) => ({ protocol: 'TCP', port }));
+      expect(rules).toEqual([{ from: [{ podSelector: spec.podSelector }], ports }]);
       const api = spec.ingress.filter(({ ports }: PlainObject) => ports.some(({ port }: PlainObject) => port === 8379));
       const verification = { podSelector: { matchExpressions: [{ values: ['verification'] }] } };
       expect(api).toMatchObject([{ from: [{ podSelector: spec.podSelector }, verification] }]);
@@ -343,7 +344,7 @@ describe('the NetworkPolicy', () => {
   test("allows egress to the topology's pods and DNS", () => {
     const { spec } = synth({ profile: Profile.ASYNC }).one('NetworkPolicy');
     expect(spec.egress.map(({ ports }: PlainObject) => ports.map((port: PlainObject) => port.port))).toEqual([
-      [6379, 26379, 8379, 8381],
+      [6379, 6381, 26379, 6380, 26380, 8379, 8381],
       [53, 53, 5353, 5353],
     ]);
     expect(spec.egress[0].to).toEqual([{ podSelector: spec.podSelector }]);
@@ -372,7 +373,7 @@ describe('the NetworkPolicies of Jobs', () => {
     expect(spec.policyTypes).toContain('Ingress');
     expect(spec).not.toHaveProperty('ingress');
     expect(spec.egress.map(({ ports }: PlainObject) => ports.map((port: PlainObject) => port.port))).toEqual([
-      [6379, 26379],
+      [6379, 6381, 26379],
       [8379],
       [53, 53, 5353, 5353],
     ]);
@@ -452,9 +453,11 @@ describe('separate Sentinels', () => {
     expect(initContainers.map((container: PlainObject) => container.name)).toEqual(['agent']);
     expect(one('Service', 'cache-0').spec.ports.map((port: PlainObject) => port.name)).toEqual([
       'redis',
+      'read',
       'role',
       'agent',
       'peer',
+      'member-redis',
     ]);
   });
 

@@ -261,5 +261,5 @@ test("clients can reach the agents' role port, but no other agent port", () => {
   const ports = policy?.spec.ingress
     .filter(({ from }: PlainObject) => JSON.stringify(from).includes('client-cache'))
     .flatMap((rule: PlainObject) => rule.ports.map(({ port }: PlainObject) => port));
-  expect(ports.sort()).toEqual([26379, 6379, 8380]);
+  expect(ports.sort()).toEqual([26379, 6379, 6381, 8380]);
 });

@@ -19,7 +19,6 @@ import { addProgram, scriptsFor } from '../../kube/program.js';
 import { AGENT_PROGRAM, AGENT_SCRIPTS } from '../../kube/release-files.js';
 import { bytes } from '../../schema/quantities.js';
 import { SentinelConfig } from '../../sentinel/sentinel-config.js';
-import { sentinelPortOf } from '../../server/profile.js';
 import { RedisConfig } from '../../server/redis-config.js';
 import { addCertificate, tlsSecretOf } from '../../tls/tls.js';
 import { sentinelUsers, serverUsers } from '../acl.js';
@@ -60,12 +59,10 @@ export function contextOf(scope: Construct, settings: TopologySettings): Topolog
 /** The props with which the topology's own Jobs and Deployments connect to its servers. */
 export function connectionProps({ settings, part }: TopologyContext, { secrets, tlsSecret }: Mounts) {
   const { name, masterName, tls } = settings;
-  const port = sentinelPortOf(settings);
   return {
     ...part,
     masterName,
-    // These programs replicate from servers or pause them, so they bypass the gateway.
-    sentinelAddresses: sentinelAddresses(settings).map((address) => address.replace(`:${SENTINEL_PORT}`, `:${port}`)),
+    sentinelAddresses: sentinelAddresses(settings, SENTINEL_PORT),
     secrets,
     tls: tls?.isInUse && tlsSecret ? { secret: tlsSecret, clients: tls.clients } : undefined,
     clientLabels: clientLabels(name),
@@ -73,8 +70,8 @@ export function connectionProps({ settings, part }: TopologyContext, { secrets, 
 }
 
 /** Returns the `host:port` of each Sentinel, for the topology's own pods. */
-export function sentinelAddresses(settings: TopologySettings): readonly string[] {
-  return sentinelPods(settings).map((pod) => `${ownHost(pod, settings)}:${SENTINEL_PORT}`);
+export function sentinelAddresses(settings: TopologySettings, port: number): readonly string[] {
+  return sentinelPods(settings).map((pod) => `${ownHost(pod, settings)}:${port}`);
 }
 
 /** Returns the host name of each server's Service, for the topology's own pods. */

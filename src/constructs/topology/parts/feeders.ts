@@ -13,8 +13,9 @@ import { addFeederDeployment, type FeederProps } from '../../mover/feeder-deploy
 import type { Listener } from '../../network/topology-network-policy.js';
 import { bytes } from '../../schema/quantities.js';
 import { dataMemory } from '../../server/memory-budget.js';
+import { sentinelPortOf, serverPortOf } from '../../server/profile.js';
 import { usesAclUsers } from '../members.js';
-import { connectionProps, type Mounts, serverHosts, type TopologyContext } from './context.js';
+import { connectionProps, type Mounts, sentinelAddresses, serverHosts, type TopologyContext } from './context.js';
 import { addPolicy } from './network-policies.js';
 
 /**
@@ -127,8 +128,17 @@ function feederProps(context: TopologyContext, mounts: Mounts, external: Externa
   };
 }
 
-/** Returns the props with which a pod that copies data connects to the topology. */
+/**
+ * Returns the props with which a pod that copies data connects to the topology. Such a pod replicates from servers or
+ * pauses them, so it bypasses the gateway.
+ */
 function topologySide(context: TopologyContext, mounts: Mounts) {
   const user = usesAclUsers(context.settings) ? ('mover' as const) : undefined;
-  return { ...connectionProps(context, mounts), user, servers: serverHosts(context.settings) };
+  return {
+    ...connectionProps(context, mounts),
+    user,
+    sentinelAddresses: sentinelAddresses(context.settings, sentinelPortOf(context.settings)),
+    servers: serverHosts(context.settings),
+    serverPort: serverPortOf(context.settings),
+  };
 }

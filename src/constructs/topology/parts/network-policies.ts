@@ -1,16 +1,16 @@
 import { proxyEgress, proxyListeners } from '../../access/proxies.js';
 import { EXTERNAL_LISTENERS } from '../../access/services.js';
-import { AGENT_LISTENERS } from '../../agent/containers.js';
+import { AGENT_LISTENERS, ENGINE_LISTENERS } from '../../agent/containers.js';
 import { EXPORTER_LISTENERS } from '../../metrics/exporter-container.js';
 import {
   type Listener,
   TopologyNetworkPolicy,
   type TopologyNetworkPolicyProps,
 } from '../../network/topology-network-policy.js';
-import { engineListeners } from '../../server/profile.js';
 import { hasBackupUser, hasFeeders } from '../members.js';
-import type { TopologySettings } from '../settings.js';
 import type { TopologyContext } from './context.js';
+
+const MEMBER_LISTENERS: readonly Listener[] = [...ENGINE_LISTENERS, ...AGENT_LISTENERS];
 
 type PolicyOptions = Pick<TopologyNetworkPolicyProps, 'name' | 'components' | 'listens' | 'reaches'>;
 
@@ -26,9 +26,9 @@ export function addPolicy(
     ...part,
     ...options,
     network: settings.network,
-    members: memberListeners(settings),
+    members: MEMBER_LISTENERS,
     hasProxies: proxyRoles.length > 0,
-    hasFeeders: hasFeeders(settings) || settings.profile.values.holdsReplies,
+    hasFeeders: hasFeeders(settings),
     otherSite: settings.standbyOf?.from,
   });
 }
@@ -43,7 +43,7 @@ export function addCorePolicies(context: TopologyContext): TopologyNetworkPolicy
     name: names.networkPolicy,
     components: ['server', 'sentinel'],
     listens: [
-      ...memberListeners(settings),
+      ...MEMBER_LISTENERS,
       ...(settings.metrics.exporter ? EXPORTER_LISTENERS : []),
       ...(settings.access.external ? EXTERNAL_LISTENERS : []),
     ],
@@ -69,14 +69,10 @@ export function addCorePolicies(context: TopologyContext): TopologyNetworkPolicy
 }
 
 /** The ports of the topology's pods that applications connect to. */
-export function clientPorts({ settings, proxyRoles }: TopologyContext): (number | string)[] {
-  const ports = memberListeners(settings)
-    .filter(({ audience }) => audience.includes('clients') || audience.includes('sidecars'))
-    .map(({ port }) => port);
+export function clientPorts({ proxyRoles }: TopologyContext): (number | string)[] {
+  const ports = MEMBER_LISTENERS.filter(
+    ({ audience }) => audience.includes('clients') || audience.includes('sidecars'),
+  ).map(({ port }) => port);
   // The proxies' ports are given by name, so that the rule opens them only on the proxy pods.
   return [...ports, ...proxyRoles];
-}
-
-function memberListeners(settings: TopologySettings): Listener[] {
-  return [...engineListeners(settings), ...AGENT_LISTENERS];
 }

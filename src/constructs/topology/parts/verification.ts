@@ -5,7 +5,7 @@ import type { ManagedObject } from '../../kube/managed-object.js';
 import { VerificationJob } from '../../verification/verification-job.js';
 import type { VerificationOptions } from '../../verification/verification-options.js';
 import { mayReceive, sentinelPods, serverPods } from '../members.js';
-import { connectionProps, type Mounts, sentinelAddresses, type TopologyContext } from './context.js';
+import { connectionProps, type Mounts, type TopologyContext } from './context.js';
 import { addPolicy } from './network-policies.js';
 
 /** Adds the verification Job and its NetworkPolicy. */
@@ -18,14 +18,13 @@ export function addVerification(
   const receiving = mayReceive(settings)
     ? { awaitsCutover: (settings.migrateFrom ?? settings.migrateTo) !== undefined }
     : undefined;
-  const { holdsReplies } = settings.profile.values;
   addPolicy(context, 'VerificationPolicy', {
     name: names.verification,
     components: ['verification'],
     reaches: [
       { membersAs: 'clients' },
       // The agents are reachable even without a drill, so that `cdkrs verify` can run one without a redeployment.
-      { membersAs: holdsReplies ? 'feeders' : 'verification' },
+      { membersAs: 'verification' },
       ...proxyEgress(settings.name, proxyRoles),
       'dns',
     ],
@@ -47,7 +46,7 @@ export function addVerification(
     proxyRoles,
     minReplicasToWrite: settings.minReplicasToWrite,
     maxLagSeconds: settings.maxLag.toSeconds(),
-    frontAddresses: holdsReplies ? sentinelAddresses(settings) : undefined,
+    holdsReplies: settings.profile.values.holdsReplies,
   });
 }
 

@@ -1,4 +1,5 @@
 import { Size } from 'cdk8s';
+import { SENTINEL_PORT } from '../../../contract/ports.js';
 import type { ProxyRole } from '../../access/haproxy.js';
 import { Proxies } from '../../access/proxies.js';
 import {
@@ -14,7 +15,7 @@ import { gatewayContainers } from '../../gateway/gateway-container.js';
 import { addServiceAccount, metadata } from '../../kube/objects.js';
 import { PodSet } from '../../kube/pod-set.js';
 import { type ExporterProps, exporterParts } from '../../metrics/exporter-container.js';
-import { serverPortsOf } from '../../server/profile.js';
+import { serverPortOf } from '../../server/profile.js';
 import { agentFacts, mayReceive, sentinelPods, serverPods, usesAclUsers } from '../members.js';
 import type { TopologySettings } from '../settings.js';
 import type { Mounts, TopologyContext } from './context.js';
@@ -100,7 +101,7 @@ function exporterOf(settings: TopologySettings, auth: AuthFacts, parts: PodProce
     image: images.exporter,
     resources: resources.exporter,
     tls: tls?.isInUse ? tls : undefined,
-    target: scrapesServer ? 'redis' : 'sentinel',
+    port: scrapesServer ? serverPortOf(settings) : SENTINEL_PORT,
     withSentinel: scrapesServer && scrapesSentinel,
     withPassword: (scrapesServer && auth.servers) || (scrapesSentinel && hasSentinelPassword),
     withUser: usesAclUsers(settings),
@@ -113,7 +114,6 @@ export function addProxies({ scope, settings, names, part, proxyRoles }: Topolog
   return new Proxies(scope, 'Proxies', {
     ...part,
     servers: serverPods(settings),
-    ports: serverPortsOf(settings),
     clusterDomain,
     roles: proxyRoles,
     replicas: access.proxies,
@@ -145,7 +145,7 @@ export function addMemberServices({ scope, settings, names, part }: TopologyCont
       component: 'sentinel',
       pods: sentinelPods(settings),
       headless: names.sentinelsHeadless,
-      ports: ['sentinel', 'agent'],
+      ports: [SERVICE_PORTS.sentinel, SERVICE_PORTS.agent],
     });
   }
   const sentinelService = new ClientService(scope, 'SentinelService', {
@@ -154,7 +154,7 @@ export function addMemberServices({ scope, settings, names, part }: TopologyCont
     component: 'sentinel',
     pods: hasSeparateSentinels ? 'sentinel' : 'server',
     service: access.sentinel,
-    port: profile.values.strict ? SERVICE_PORTS.front : SERVICE_PORTS.sentinel,
+    port: SERVICE_PORTS.sentinel,
   });
   if (access.external) {
     new ExternalServices(scope, 'ExternalServices', {

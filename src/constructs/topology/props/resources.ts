@@ -36,7 +36,7 @@ export interface ResourceOptions {
    * Resources of the gateway's container, which exists with the `durable` profile or with `access.external`. Its memory
    * must be at least 160Mi. The memory also determines how many clients can connect to each Sentinel through the
    * gateway.
-   * @default { cpu: '100m', memory: Size.mebibytes(256) }
+   * @default - 100m CPU, and a memory request of 96Mi with a limit of 256Mi. With `tls`, the limit is 768Mi
    */
   readonly gateway?: ContainerResourceOptions;
   /** Resources of each exporter's container. @default { cpu: '10m', memory: Size.mebibytes(64) } */
@@ -151,8 +151,13 @@ const AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(48) 
  */
 const PROXYING_AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, cpu: '200m' };
 
-/** The gateway's default resources. gateway/gateway-container.ts derives its connection limits from the memory. */
-const GATEWAY_DEFAULTS = { cpu: '100m', memory: Size.mebibytes(256) };
+/**
+ * The gateway's default resources. The request covers a few hundred clients, and the limit at least 4,000.
+ * gateway/gateway-container.ts derives its connection limits from the limit.
+ */
+const GATEWAY_DEFAULTS = { cpu: '100m', memory: Size.mebibytes(256), memoryRequest: Size.mebibytes(96) };
+/** The gateway's default resources with TLS, whose state it holds for each client. */
+const TLS_GATEWAY_DEFAULTS = { ...GATEWAY_DEFAULTS, memory: Size.mebibytes(768) };
 
 /** The exporter's default resources. It uses 15 to 25 MiB, and needs CPU only during a scrape. */
 const EXPORTER_DEFAULTS = { cpu: '10m', memory: Size.mebibytes(64) };
@@ -174,7 +179,7 @@ export function resolveResources(props: ResourceProps & BacklogProps & TlsProps)
       redis,
       sentinel: resolveContainer(resources.sentinel, SENTINEL_DEFAULTS),
       agent: resolveContainer(resources.agent, tls?.transition ? PROXYING_AGENT_DEFAULTS : AGENT_DEFAULTS),
-      gateway: resolveContainer(resources.gateway, GATEWAY_DEFAULTS),
+      gateway: resolveContainer(resources.gateway, tls ? TLS_GATEWAY_DEFAULTS : GATEWAY_DEFAULTS),
       exporter: resolveContainer(resources.exporter, EXPORTER_DEFAULTS),
       proxy: resolveContainer(resources.proxy, SIDECAR_DEFAULTS),
       jobs: resolveContainer(resources.jobs, SIDECAR_DEFAULTS),

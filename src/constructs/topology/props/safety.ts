@@ -9,7 +9,6 @@ import { isOddFrom3, type MemberSettings, majorityOfReplicas } from './members.j
 import type { PersistenceSettings } from './persistence.js';
 import type { ProfileSettings } from './profile.js';
 import type { RedisSettings } from './redis.js';
-import type { TlsSettings } from './tls.js';
 
 /** The conditions under which the master accepts writes. */
 export interface WriteSafetyOptions {
@@ -191,17 +190,5 @@ export function* lagRules(
   yield {
     path: ['writeSafety', 'maxLag'],
     message: `'maxLag' must be at least 1 s shorter than 'downAfter' in the ${name} profile, got ${seconds(maxLag)} s with 'downAfter' ${seconds(downAfter)} s. Set 'maxLag' to ${Math.floor(seconds(downAfter)) - 1}s, or set 'profile: async'. ${why}`,
-  };
-}
-
-/**
- * Rejects `tls.transition` in the durable profile, because the gateway cannot serve both plain text and TLS on one
- * port.
- */
-export function* durableRules({ profile, tls }: ProfileSettings & TlsSettings): Generator<Violation> {
-  if (!profile.values.holdsReplies || !tls?.transition) return;
-  yield {
-    path: ['tls', 'transition'],
-    message: `'transition' cannot be used with the durable profile, got '${tls.transition}'. Set 'profile: strict', finish the TLS transition, and then set 'profile: durable'.`,
   };
 }

@@ -3,8 +3,8 @@ import { RELAY_ACCESS_FILE, type RelayAccess } from '../../../contract/relay.js'
 import type { AgentContext } from '../agent-context.js';
 import { replaceFile } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import { bindOf } from '../config/agent-settings.js';
 import { loginOf } from '../secrets/accounts.js';
+import { dialsTls } from '../secrets/tls-store.js';
 import { errorEvent } from '../state/events.js';
 
 const WRITE_RETRY_MS = 1000;
@@ -37,23 +37,16 @@ export class RelayAccessWriter {
   }
 
   private get access(): RelayAccess {
-    const { settings, plan, passwords, tlsStore } = this.context;
+    const { settings, plan, passwords, tlsStore, memberNames } = this.context;
     return {
       ...loginOf(settings, 'gateway', passwords.used),
-      tlsDir: tlsStore?.config.dir,
+      tlsDir: dialsTls(settings) ? tlsStore?.config.dir : undefined,
       peers: plan.servers.filter((server) => server !== plan.me),
+      aliases: memberNames.aliases,
       required: plan.minReplicas,
       timeoutMs: plan.downAfter,
     };
   }
-}
-
-/**
- * Returns the server's `bind` directive. In the durable profile, it lists each address, because a wildcard would
- * include the gateway's loopback source addresses. The server must not listen on those (see `RELAY_SOURCE_PREFIX`).
- */
-export function serverBindOf(settings: Pick<AgentSettings, 'tls' | 'bind' | 'local' | 'podIps'>): string {
-  return settings.podIps ? [...new Set([settings.local, ...settings.podIps])].join(' ') : bindOf(settings);
 }
 
 /**

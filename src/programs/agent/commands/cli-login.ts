@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CliLogin } from '../../../contract/cli-login.js';
+import { RELAY_READ_PORT } from '../../../contract/ports.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { derivedPassword, INTERNAL_USERS } from '../../../redis/internal-users.js';
 import { TLS_FILES } from '../../runtime/tls-files.js';
@@ -61,7 +62,7 @@ function passwordOf(settings: AgentSettings, part: Target, user: string): string
 
 /** Returns the address and login with which a subcommand reaches its pod's server or Sentinel. */
 export function localEndpoint(settings: AgentSettings, part: Target, user: 'agent' | 'diagnostics'): Endpoint {
-  const port = part === 'redis' ? settings.redisPort : settings.sentinelPort;
+  const port = part === 'redis' ? settings.serverPort : settings.sentinelPort;
   const login = loginOf(settings, user, topologyPassword(settings, part));
   return { host: settings.local, port, tls: tlsOptions(settings), ...login };
 }
@@ -80,11 +81,13 @@ function topologyPassword(
 }
 
 function connectionOptions(settings: AgentSettings, part: Target): string[] {
-  // While TLS is being turned on or off, the engine has a plain port on the loopback interface.
-  const plainPort = internalEndpointOf(settings, part)?.plain;
-  const port = plainPort ?? (part === 'redis' ? settings.redisPort : settings.sentinelPort);
-  const address = ['-h', settings.local, '-p', String(port)];
-  if (!settings.tls || plainPort !== undefined) return address;
+  // The relay's read port serves a master and a replica, and holds a master's replies.
+  const isRelayed = part === 'redis' && settings.gatewayPort !== undefined;
+  const ownPort =
+    internalEndpointOf(settings, part)?.plain ?? (part === 'redis' ? settings.serverPort : settings.sentinelPort);
+  const address = ['-h', settings.local, '-p', String(isRelayed ? RELAY_READ_PORT : ownPort)];
+  // While TLS is being turned on or off, these ports accept plain text.
+  if (!settings.tls || settings.tls.transition) return address;
   const [newest] = filesIn(settings.runDir, /^tls\.[0-9a-f]+$/).sort((a, b) => b.modifiedAt - a.modifiedAt);
   if (!newest) throw new Error('The pod has no valid certificate yet. Run status to see why.');
   const file = (name: keyof typeof TLS_FILES) => join(newest.path, TLS_FILES[name]);

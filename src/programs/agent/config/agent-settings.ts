@@ -1,4 +1,5 @@
 import { MAX_MEMBERS, type Policy, readPolicy } from '../../../contract/policy.js';
+import { MEMBER_REDIS_PORT } from '../../../contract/ports.js';
 import { type Environment, type EnvironmentReader, readEnvironment } from '../../runtime/settings.js';
 import type { ImportSettings } from '../state/observed-state.js';
 
@@ -18,7 +19,10 @@ export interface AgentSettings extends Policy {
   readonly engine: EngineProgram;
   readonly hasServer: boolean;
   readonly hasSentinel: boolean;
+  /** The port at which the servers are announced to Sentinels and clients. In the durable profile, it is the relay's. */
   readonly redisPort: number;
+  /** The port on which the servers themselves listen. Agents and replicas connect to it. */
+  readonly serverPort: number;
   readonly sentinelPort: number;
   readonly agentPort: number;
   /** The port on which the agent reports the server's role to the proxies that route clients to the master. */
@@ -29,8 +33,6 @@ export interface AgentSettings extends Policy {
    * writes. Undefined unless the profile is `durable`.
    */
   readonly gatewayPort?: number;
-  /** The pod's IP address in each address family. Undefined unless the profile is durable. */
-  readonly podIps?: readonly string[];
   /** The value of the `bind` directive. */
   readonly bind: string;
   /** The address at which the agent reaches the server and the Sentinel in its own pod. */
@@ -111,6 +113,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
   const servers = read.hosts('SERVERS');
   const sentinels = read.hosts('SENTINELS');
   const persistent = read.oneOf('PERSISTENT', ['yes', 'snapshots', 'no']);
+  const redisPort = read.port('REDIS_PORT');
   const isYes = (name: string) => read.has(name) && read.oneOf(name, ['yes', 'no']) === 'yes';
   const requireOwnHost = (name: string, hosts: readonly string[]) => {
     if (hosts.length === 0 || ordinal < hosts.length) return;
@@ -130,13 +133,13 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
     engine: read.oneOf('ENGINE', ['redis', 'valkey']),
     hasServer,
     hasSentinel,
-    redisPort: read.port('REDIS_PORT'),
+    redisPort,
+    serverPort: read.has('GATEWAY_PORT') ? MEMBER_REDIS_PORT : redisPort,
     sentinelPort: read.port('SENTINEL_PORT'),
     agentPort: read.port('AGENT_PORT'),
     rolePort: read.port('ROLE_PORT'),
     peerPort: read.port('PEER_PORT'),
     gatewayPort: read.has('GATEWAY_PORT') ? read.port('GATEWAY_PORT') : undefined,
-    podIps: read.has('GATEWAY_PORT') ? read.text('POD_IPS').split(',') : undefined,
     bind: read.text('BIND'),
     local: read.text('LOCAL'),
     servers,

@@ -39,6 +39,8 @@ export interface RedisConfInput extends ProcessConfInput {
   readonly loadDirectives?: readonly string[];
   /** The default for `busy-reply-threshold`, in milliseconds. */
   readonly busyReplyMs: number;
+  /** The relay's port, which the server announces, and the server's socket for the relay. @default - there is no relay */
+  readonly relay?: { readonly port: number; readonly socket: string };
   /** The path of the PID file. See `pidFilePath`. */
   readonly pidFile: string;
   /** The credentials that the server uses to replicate from a master. */
@@ -53,6 +55,8 @@ export function redisConf(input: RedisConfInput): string {
   return fillTemplate('redis.conf', input.template, {
     ...processValues('redis', input),
     ...loginValues('replication', input.login),
+    'announced-port': input.relay?.port ?? input.port,
+    'relay-socket': input.relay && quoted(input.relay.socket),
     'busy-reply-ms': input.busyReplyMs,
     'pid-file': quoted(input.pidFile),
     'load-directives': input.loadDirectives ?? [],
@@ -62,6 +66,8 @@ export function redisConf(input: RedisConfInput): string {
 
 export interface SentinelConfInput extends ProcessConfInput, Required<PreviousSentinelState> {
   readonly redisPort: number;
+  /** The path of the Unix socket for the gateway. */
+  readonly socket: string;
   readonly masterName: string;
   readonly servers: readonly MemberAddress[];
   readonly sentinels: readonly MemberAddress[];
@@ -87,6 +93,8 @@ export function sentinelConf(input: SentinelConfInput): string {
     ...processValues('sentinel', input),
     ...loginValues('peer', input.sentinelLogin),
     ...loginValues('server', input.serverLogin),
+    'announced-port': port,
+    'gateway-socket': quoted(input.socket),
     'sentinel-id': sentinelIds[sentinels.indexOf(me)],
     'master-address': master,
     'master-port': redisPort,
@@ -171,7 +179,6 @@ function processValues(part: 'redis' | 'sentinel', input: ProcessConfInput): Pla
     'bind-addresses': bind,
     ...(tls ? tlsValues(part, port, tls) : { port }),
     'own-address': me,
-    'announced-port': port,
     'data-directory': quoted(dir),
     password: auth.password === undefined ? undefined : quoted(auth.password),
     'acl-users': auth.userLines,

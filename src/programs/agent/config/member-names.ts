@@ -23,12 +23,15 @@ export interface MemberNames {
    * address to the current one.
    */
   isFormer(address: MemberAddress): boolean;
+  /** Maps every address that `canonical` changes to its result. */
+  readonly aliases: Readonly<Record<string, MemberAddress>>;
 }
 
 export const IDENTITY_NAMES: MemberNames = {
   canonical: (reported) => reported,
   like: (_reported, member) => member,
   isFormer: () => false,
+  aliases: {},
 };
 
 /**
@@ -54,6 +57,7 @@ export function memberNamesOf(
   const moved = new Map(Object.entries(former).filter(([address]) => !planForm.has(address)));
   for (const [address, name] of moved) planForm.set(address, planForm.get(withoutTrailingDot(name)) ?? address);
   return {
+    aliases: Object.fromEntries([...planForm].filter(([reported, member]) => reported !== member)),
     isFormer: (address) => moved.has(address),
     canonical: (reported) => planForm.get(withoutTrailingDot(reported)) ?? reported,
     like: (reported, member) =>

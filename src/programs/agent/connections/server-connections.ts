@@ -45,7 +45,7 @@ export function serverLink(
     ['CLIENT', 'SETNAME', `agent-${name}`],
   ];
   const keys = agentCredentials(settings, passwords);
-  return { host, port: settings.redisPort, keys, endpointOf, now: () => clock.now(), setup };
+  return { host, port: settings.serverPort, keys, endpointOf, now: () => clock.now(), setup };
 }
 
 export function serverQueries(

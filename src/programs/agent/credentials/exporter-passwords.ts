@@ -59,9 +59,9 @@ export class ExporterPasswords {
   }
 
   private fileContent(): string {
-    const { local, redisPort, sentinelPort } = this.settings;
+    const { local, serverPort, sentinelPort } = this.settings;
     const scheme = dialsTls(this.settings) ? 'rediss' : 'redis';
-    const passwordByPort = { [redisPort]: this.passwords.used, [sentinelPort]: this.sentinelPasswords.used };
+    const passwordByPort = { [serverPort]: this.passwords.used, [sentinelPort]: this.sentinelPasswords.used };
     const entries = Object.entries(passwordByPort).flatMap(([port, one]) => {
       const { user, password } = loginOf(this.settings, 'exporter', one);
       return password === undefined

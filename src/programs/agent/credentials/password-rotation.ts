@@ -148,7 +148,7 @@ export class PasswordRotation implements PasswordHost {
       return { who: `${host}:${port}`, kind: await this.ping(host, port, password), isMaster };
     };
     const asked = [
-      ...servers.map((host) => ask(host, settings.redisPort, host === master)),
+      ...servers.map((host) => ask(host, settings.serverPort, host === master)),
       ...sentinels.map((host) => ask(host, settings.sentinelPort, false)),
     ];
     void Promise.all(asked).then(done);
@@ -158,7 +158,7 @@ export class PasswordRotation implements PasswordHost {
     const { plan, settings, observed } = this.context;
     const master = observed.sentinels.get(plan.nearest)?.view?.master;
     if (master === undefined) done('silent');
-    else void this.ping(master, settings.redisPort, password).then(done);
+    else void this.ping(master, settings.serverPort, password).then(done);
   }
 
   private async ping(host: string, port: number, password: string): Promise<OutcomeKind> {

@@ -97,7 +97,7 @@ export class RoleChanger {
     } else {
       const users = plan.strict ? [] : this.replicaUsers('any').map((name) => this.admitReplicas(name));
       this.send(
-        [...users, this.login(role), ['REPLICAOF', master as string, String(settings.redisPort)], ...demotion],
+        [...users, this.login(role), ['REPLICAOF', master as string, String(settings.serverPort)], ...demotion],
         done,
         role.skipsRejected,
       );

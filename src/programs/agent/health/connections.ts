@@ -31,7 +31,7 @@ import { UserPasswords } from '../secrets/user-passwords.js';
  * @throws Error if the mounted certificate is invalid
  */
 export async function testConnections(settings: AgentSettings, services: readonly string[]): Promise<ConnectionTest[]> {
-  const { servers, sentinels, redisPort, masterName } = settings;
+  const { servers, sentinels, serverPort, masterName } = settings;
   // Use the port that clients use. In the durable profile, that port belongs to the gateway, and the agent normally
   // uses a different one.
   const sentinelPort = SENTINEL_PORT;
@@ -48,8 +48,8 @@ export async function testConnections(settings: AgentSettings, services: readonl
   };
   const domain = servers[0]?.replace(/^[^.]*/, '') ?? '';
   return Promise.all([
-    ...servers.map((host) => ping(host, redisPort)),
-    // The gateway's read port replies on a master and on a replica, but only if the gateway can confirm the reply.
+    ...servers.map((host) => ping(host, serverPort)),
+    // The relay's read port replies on a master and on a replica.
     ...(settings.gatewayPort === undefined ? [] : servers.map((host) => ping(host, RELAY_READ_PORT))),
     ...sentinels.map(askSentinel),
     ...services.map((service) => service.split(':')).map(([name, port]) => ping(`${name}${domain}`, Number(port))),
@@ -116,10 +116,10 @@ export async function testPassword(settings: AgentSettings, password: string): P
 }
 
 async function acceptingUsers(settings: AgentSettings, users: readonly string[], password: string): Promise<string[]> {
-  const { local: host, hasServer, hasSentinel, redisPort, sentinelPort } = settings;
+  const { local: host, hasServer, hasSentinel, serverPort, sentinelPort } = settings;
   const tls = tlsOptions(settings);
   const accepted = new Set<string>();
-  for (const port of [...(hasServer ? [redisPort] : []), ...(hasSentinel ? [sentinelPort] : [])]) {
+  for (const port of [...(hasServer ? [serverPort] : []), ...(hasSentinel ? [sentinelPort] : [])]) {
     const accepts = async (user: string, tried: string) => {
       const outcome = await ask(
         { host, port, tls },

@@ -1,5 +1,5 @@
 import { request } from 'node:http';
-import { GATEWAY_HEARTBEAT_PATH, GATEWAY_SILENCE_MS } from '../../../contract/relay.js';
+import { GATEWAY_HEARTBEAT_PATH, GATEWAY_SILENCE_MS, REFUSAL_HEARTBEAT } from '../../../contract/relay.js';
 import type { Address } from '../../../redis/endpoint.js';
 import type { AgentContext } from '../agent-context.js';
 
@@ -14,6 +14,8 @@ const STARTUP_MS = 3000;
 export class GatewayMonitor {
   /** The time from which the gateway counts as down unless a heartbeat arrives, on the agent's clock. */
   downAt: number;
+  /** The last time at which the gateway has reported that it refuses clients. */
+  refusedAt?: number;
 
   constructor(
     private readonly context: Pick<AgentContext, 'clock' | 'changed'>,
@@ -25,11 +27,16 @@ export class GatewayMonitor {
 
   private connect(): void {
     request({ ...this.address, path: GATEWAY_HEARTBEAT_PATH, method: 'POST', agent: false }, (response) => {
-      response.on('data', () => this.expireIn(GATEWAY_SILENCE_MS)).once('close', () => this.expireIn(0));
+      response.on('data', (heartbeats: Buffer) => this.receive(heartbeats)).once('close', () => this.expireIn(0));
     })
       .on('error', () => {})
       .once('close', () => setTimeout(() => this.connect(), RECONNECT_MS).unref())
       .end();
+  }
+
+  private receive(heartbeats: Buffer): void {
+    if (heartbeats.includes(REFUSAL_HEARTBEAT)) this.refusedAt = this.context.clock.now();
+    this.expireIn(GATEWAY_SILENCE_MS);
   }
 
   private expireIn(ms: number): void {

@@ -140,6 +140,7 @@ function factsOf(agent: Agent, volume: DiskUsageGauge | undefined): PodFacts {
   const { health, pending } = memory.disk;
   const refusal = tasks.workload?.refusal ?? (observed.isGatewayDown ? GATEWAY_DOWN : undefined);
   const { minReplicas } = observed.plan;
+  const refusedAt = agent.gateway?.refusedAt;
   return {
     master:
       info?.role === 'master'
@@ -148,6 +149,7 @@ function factsOf(agent: Agent, volume: DiskUsageGauge | undefined): PodFacts {
     isFenced: memory.saved.fenced,
     replication: info?.role === 'master' ? replicationFacts(observed, memory) : undefined,
     workload: info && tasks.workload?.history.status(clock.now()),
+    gatewayRefusedSecondsAgo: refusedAt === undefined ? undefined : (clock.now() - refusedAt) / 1000,
     volume: volume?.last,
     certificate: tasks.renewal?.status,
     disk: { ...health, stalledSeconds: pending && (clock.now() - pending.since) / 1000 },

@@ -18,7 +18,7 @@ export function whyNotReady(
   const server = uncertain(redis(observed, now));
   // A refused connection is definite: clients cannot connect either, and the server may restart as a replica.
   if (server) return { ...server, certain: observed.servers.get(observed.plan.me)?.contact === 'refused' };
-  if (of === 'redis') return undefined;
+  if (of === 'redis') return uncertain(cannotConfirm(observed, memory));
   return of === 'master' ? master(observed, memory, now) : replica(observed, memory, now);
 }
 
@@ -61,6 +61,18 @@ function redis({ plan, servers }: ObservedState, now: number): string | undefine
   if (info.role === 'master') return undefined;
   if (!info.linkUp) return `the replica has no link to its master ${info.master}`;
   return info.syncing ? 'the replica is receiving a full sync' : undefined;
+}
+
+/**
+ * Returns why a linked replica cannot confirm writes yet, or undefined if it can. A rolling update or a drain stops the
+ * next pod as soon as this one is ready, because Kubernetes 1.29 to 1.33 ignore `minReadySeconds` for parallel pods.
+ */
+function cannotConfirm({ plan, servers }: ObservedState, { member }: Memory): string | undefined {
+  const info = servers.get(plan.me)?.info;
+  if (!plan.strict || info?.role !== 'replica') return undefined;
+  if (info.isOnDisk === false) return 'the replica has not written its data to disk yet';
+  const isLagging = plan.holdsReplies && member.report?.replication?.lagging.includes(plan.ordinal);
+  return isLagging ? 'the lag exceeds maxLag' : undefined;
 }
 
 /**

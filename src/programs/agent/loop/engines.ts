@@ -1,10 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { withoutUnknown } from '../../../contract/engine/directives.js';
+import { SENTINEL_SOCKET_FILE } from '../../../contract/paths.js';
+import { SERVER_SOCKET_FILE } from '../../../contract/relay.js';
 import { versionIn } from '../../../contract/versions/version.js';
 import type { AgentContext } from '../agent-context.js';
 import { REFUSE_READS } from '../clients/read-admission.js';
-import { commonAclRules, serverBindOf } from '../clients/relay-access.js';
+import { commonAclRules } from '../clients/relay-access.js';
 import { remove, replaceFile } from '../common/files.js';
 import { bindOf } from '../config/agent-settings.js';
 import { redisConf, sentinelConf } from '../config/config-files.js';
@@ -45,13 +47,15 @@ export class Engines {
     const pidFile = pidFilePath(settings.runDir);
     remove(pidFile);
     const { password, userLines } = accounts.auth('server', passwords, commonAclRules(settings));
+    const relay = { port: settings.redisPort, socket: join(settings.runDir, SERVER_SOCKET_FILE) };
     const config = redisConf({
       // The image may contain a different engine version than the manifest states.
       template: withoutUnknown(template, settings.engine, versionIn(run.version) ?? ''),
       loadDirectives: [REFUSE_READS, ...directives],
       busyReplyMs: busyReplyMs(plan),
-      bind: serverBindOf(settings),
-      port: settings.redisPort,
+      bind: bindOf(settings),
+      port: settings.serverPort,
+      relay: settings.gatewayPort === undefined ? undefined : relay,
       dir: join(settings.dataDir, 'redis'),
       pidFile,
       // The server announces its host name as soon as TLS starts to be turned on. Otherwise a Sentinel that already
@@ -89,6 +93,7 @@ export class Engines {
       bind: bindOf(settings),
       port: settings.sentinelPort,
       redisPort: settings.redisPort,
+      socket: join(settings.runDir, SENTINEL_SOCKET_FILE),
       dir,
       masterName: settings.masterName,
       me: plan.nearest,

@@ -1,4 +1,3 @@
-import { RELAY_MASTER_PORT } from '../../../contract/ports.js';
 import { isList } from '../../../redis/outcome.js';
 import { reportedAddress } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
@@ -78,18 +77,16 @@ export class SentinelOrders {
       // A Sentinel votes only if the request names the master that it monitors.
       const view = this.seen.get(address)?.view;
       const master = view?.monitored ?? view?.master ?? plan.me;
-      const ask = async (port: number): Promise<void> => {
+      const port = this.sentinels.reportedBy(address).port || settings.redisPort;
+      const ask = async (): Promise<void> => {
         const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(port), String(epoch), id];
         const reply = await this.sentinels.link(address)?.replyTo(command, ANNOUNCE_TIMEOUT_MS);
         const [, leader, leaderEpoch] = reply && isList(reply) ? reply : [];
-        // In a rolling update to `durable`, an old pod reaches the new Sentinels through their gateways, which report the
-        // relay's port instead of the monitored one.
-        if (leader === '*' && port === RELAY_MASTER_PORT) return ask(settings.redisPort);
         const seen = this.seen.get(address);
         if (seen && typeof leader === 'string') seen.vote = { order, leader, epoch: Number(leaderEpoch) };
         changed();
       };
-      void ask(this.sentinels.reportedBy(address).port || settings.redisPort);
+      void ask();
     }
   }
 

@@ -31,9 +31,9 @@ export function endpointResolver(
   if (!transition) return secure;
   const plain: EndpointResolver = (address, port) => ({ host: byName.get(address) ?? address, port });
   const outside = dialsTls(settings) ? secure : plain;
-  const { local, redisPort } = settings;
+  const { local, serverPort } = settings;
   return (address, port) => {
     if (address !== local) return outside(address, port);
-    return { host: local, port: (port === redisPort ? transition.redis : transition.sentinel).plain };
+    return { host: local, port: (port === serverPort ? transition.redis : transition.sentinel).plain };
   };
 }

@@ -50,6 +50,10 @@ export interface RelayLink {
 
 /** A client's connection, paired with a connection to the server. */
 export interface RelaySession {
+  /** Starts the forwarding of commands that touch data. */
+  start(): void;
+  /** Replaces the held replies with an error, if all belong to reads. Returns whether no reply is held any longer. */
+  refuseReads(error: string): boolean;
   /** Stops or resumes the forwarding of requests. */
   suspend(isSuspended: boolean): void;
   /** Closes the connection after the released replies. Returns false if it was already closed. */
@@ -57,18 +61,25 @@ export interface RelaySession {
 }
 
 /**
- * The relay's two ports. The `master` port accepts clients only if the pod's server is a master whose replicas confirm
- * its writes. The `read` port also accepts them if the server is a replica that is connected to its master.
+ * The relay's two ports. The `master` port admits clients only if the pod's server is a master.
+ * The `read` port also admits them if the server is a replica that is connected to its master.
  */
 export type RelayPort = 'master' | 'read';
 
-/** A client that is not yet connected to the server. */
+/** A client whose first command for data waits to be forwarded. */
 export interface NewClient {
   readonly port: RelayPort;
-  /** Connects the client to the server. Returns undefined if the client has disconnected. */
+  /** Returns undefined if the client has disconnected. */
   admit(): RelaySession | undefined;
-  refuse(): void;
+  /** Closes the connection, after replying with `error` if that is given. */
+  refuse(error?: string): void;
 }
+
+/**
+ * The state of a peer's server. The view of a master proves that a majority has all its data on disk. A master without
+ * that proof is `unconfirmed`. A peer is `down` if it refuses the connection or the command.
+ */
+export type PeerReply = ReplicationView | 'unconfirmed' | 'down' | 'silent';
 
 export interface RelayHost {
   /** Returns the monotonic time in milliseconds. */
@@ -79,11 +90,8 @@ export interface RelayHost {
   /** Returns the current settings. Throws if the agent has not written them yet. */
   access(): RelayAccess;
   connect(): RelayLink;
-  /**
-   * Sends `INFO` through a peer's relay. A master's reply therefore proves that a majority has all its data on disk.
-   * `view` is undefined after any failure.
-   */
-  askPeer(peer: string, done: (view?: ReplicationView) => void): void;
+  /** Sends `INFO` through a peer's relay. */
+  askPeer(peer: string, done: (reply: PeerReply) => void): void;
   readonly report: {
     confirmed(seconds: number): void;
     closed(reason: CloseReason, connections: number, cause: string): void;

@@ -11,8 +11,9 @@ import type {
   WaitCommand,
   WaitResult,
 } from './host.js';
+import { PeerWatch } from './peer-watch.js';
 
-/** How long replies wait for a busy or paused server, or for slow replicas. An agent stops a script long before that. */
+/** How long replies wait while most other servers are down, or while a replica's own server stalls. */
 const MAX_STALL_MS = 30_000;
 /** A longer wait for the server counts as a stall. During a stall, the relay looks for a new master this often. */
 const STALL_MS = 250;
@@ -31,12 +32,18 @@ const STEADY_WRITES = 2;
  */
 const FILE_CHECKS = 3;
 const FILE_CHECK_PERIOD = 32;
+/** The errors for commands that were not executed. Clients know their first words from the server. */
+const NO_MAJORITY = 'NOREPLICAS Not enough good replicas to confirm a reply.';
+const NOT_MASTER = "READONLY You can't write against a read only replica. This port serves only the master's clients.";
+const UNAVAILABLE = 'MASTERDOWN This server is not the master, and is not connected to one.';
 const TENURE_ENDED = "the server's role or replication ID has changed";
 
 /** The replies and new clients that arrived between two requests for the server's offset. */
 interface Batch {
+  /** A number that grows with each batch. */
+  readonly ticket: number;
   readonly since: number;
-  readonly replies: { readonly session: RelaySession; readonly release: () => void }[];
+  replies: { readonly session: RelaySession; readonly release: (ticket: number) => void }[];
   readonly clients: NewClient[];
   /** The master's offset at some moment after it sent all of `replies`. */
   offset?: number;
@@ -97,12 +104,21 @@ export class Relay {
   private isWatching = false;
   /** Whether no reply has arrived since the last request was forwarded. */
   private awaitsReply = false;
-  private readonly askedPeers = new Set<string>();
+  /** Whether the last wait found fewer peers connected than a confirmation needs. */
+  private lacksReplicas = false;
+  private lastTicket = 0;
+  private readonly peers: PeerWatch;
   private readonly drains: (() => void)[] = [];
   private suspension?: object;
 
   constructor(private readonly host: RelayHost) {
     this.groups = new GroupCommit(host);
+    this.peers = new PeerWatch(host);
+  }
+
+  /** Connects to the server if necessary. Call it before a new client does, because clients can use up `maxclients`. */
+  prepare(): void {
+    if (this.link?.isClosed !== false) this.collect();
   }
 
   /** Admits or refuses a client after the next confirmation. */
@@ -119,12 +135,17 @@ export class Relay {
     });
   }
 
-  /** Calls `release` once the reply that just arrived is safe to send, or else closes the session. Keeps the order. */
-  hold(session: RelaySession, release: () => void): void {
-    if (!this.sessions.has(session)) return;
+  /**
+   * Returns a positive ticket for the reply that just arrived. Calls `release` with that ticket once the reply is safe to
+   * send, or else closes the session. Keeps the order.
+   */
+  hold(session: RelaySession, release: (ticket: number) => void): number {
+    if (!this.sessions.has(session)) return Infinity;
     this.awaitsReply = false;
-    this.collect().replies.push({ session, release });
+    const { replies, ticket } = this.collect();
+    replies.push({ session, release });
     if (this.tenure?.role === 'master') this.groups.replyHeld();
+    return ticket;
   }
 
   ended(session: RelaySession): void {
@@ -151,7 +172,7 @@ export class Relay {
 
   private collect(): Batch {
     if (this.openBatch) return this.openBatch;
-    this.openBatch = { since: this.host.now(), replies: [], clients: [] };
+    this.openBatch = { ticket: ++this.lastTicket, since: this.host.now(), replies: [], clients: [] };
     this.batches.push(this.openBatch);
     this.schedule();
     this.watch();
@@ -236,11 +257,9 @@ export class Relay {
   }
 
   private waitForMajority(link: RelayLink, marker: Marker): void {
-    const { access, host } = this;
+    const { access } = this;
     const needsFsync = () => hasWritten(this.confirmedVersion, marker.fileVersion);
-    let acknowledged = 0;
-    const wait = (command: WaitCommand, replicas: number, leftMs: number) => {
-      const since = host.now();
+    const wait = (command: WaitCommand, replicas: number) => {
       const done = (result: WaitResult) => {
         const next = nextWait(result, access, marker.offset, needsFsync());
         if (!next) {
@@ -248,20 +267,15 @@ export class Relay {
           this.confirmedVersion = marker.fileVersion;
           return this.release(result, this.batches.indexOf(marker.batch) + 1);
         }
-        // The timeout does not include stalls of the server, and restarts while the replicas work through a backlog.
-        const waitedMs = Math.min(host.now() - since, STALL_MS);
-        const before = acknowledged;
-        acknowledged = Math.min(majorityOffset(result, access), marker.offset);
-        if (acknowledged > before) wait(...next, access.timeoutMs);
-        else if (waitedMs < leftMs) wait(...next, leftMs - waitedMs);
-        else this.fail('unconfirmed', `too few servers had the writes on disk within ${access.timeoutMs} ms`);
+        this.lacksReplicas = connectedPeers(result, access) < access.required;
+        wait(...next);
       };
       // Waiting for the marker's INFO would cost a second write to the server.
       const expectsFsync = marker.offset === Infinity ? this.writesInARow >= STEADY_WRITES : needsFsync();
       link.wait(command, replicas, this.ifSameTenure(marker, done), expectsFsync);
     };
     this.confirmation = marker;
-    wait('WAIT', access.required, access.timeoutMs);
+    wait('WAIT', access.required);
     this.markAhead();
   }
 
@@ -289,13 +303,15 @@ export class Relay {
 
   private release(view: ReplicationView, covered: number): void {
     const batches = this.batches.splice(0, covered);
+    this.peers.reset();
+    this.lacksReplicas = false;
     if (view.role === 'master') {
       this.host.report.confirmed((this.host.now() - (batches[0] as Batch).since) / 1000);
       this.releaseOrphans(view);
     } else if (this.suspension) this.suspend(0);
     if (this.batches.every(({ replies }) => replies.length === 0)) this.groups.startGroup();
-    for (const { replies, clients } of batches) {
-      for (const { release } of replies) release();
+    for (const { replies, clients, ticket } of batches) {
+      for (const { release } of replies) release(ticket);
       for (const client of clients) this.admit(client, view);
       // A session whose buffer was full reads the rest of its replies only now.
       if (replies.length > 0 && this.drains.length > 0 && this.suspension) this.collect();
@@ -305,16 +321,19 @@ export class Relay {
 
   private admit(client: NewClient, { role }: ReplicationView): void {
     if (client.port === 'master' && role !== 'master') {
-      this.refuse([client], 'not-master', 'a client connected to the master-only port, but this server is a replica');
+      const cause = 'a client connected to the master-only port, but this server is a replica';
+      this.refuse([client], 'not-master', cause, NOT_MASTER);
       return;
     }
     const session = client.admit();
-    if (session) this.sessions.add(session);
-    if (this.suspension) session?.suspend(true);
+    if (!session) return;
+    this.sessions.add(session);
+    if (this.suspension) session.suspend(true);
+    session.start();
   }
 
-  private refuse(clients: readonly NewClient[], reason: CloseReason, cause: string): void {
-    for (const client of clients) client.refuse();
+  private refuse(clients: readonly NewClient[], reason: CloseReason, cause: string, error?: string): void {
+    for (const client of clients) client.refuse(error);
     this.host.report.closed(reason, clients.length, cause);
   }
 
@@ -341,7 +360,7 @@ export class Relay {
 
   private fail(reason: CloseReason, cause: string): void {
     this.endTenure(reason, cause);
-    this.refuse(this.takeClients(), reason, cause);
+    this.refuse(this.takeClients(), reason, cause, reason === 'unconfirmed' ? NO_MAJORITY : UNAVAILABLE);
     this.batches = [];
     this.openBatch = undefined;
   }
@@ -359,6 +378,8 @@ export class Relay {
     this.groups.startGroup();
     this.awaitsReply = false;
     this.tenure = undefined;
+    this.peers.reset();
+    this.lacksReplicas = false;
     this.link?.close();
     this.spareLink?.close();
     this.nextMarker = undefined;
@@ -390,23 +411,17 @@ export class Relay {
   }
 
   private findNewMaster(tenure: ReplicationView): void {
-    for (const peer of this.access.peers) {
-      if (this.askedPeers.has(peer)) continue;
-      this.askedPeers.add(peer);
-      this.host.askPeer(peer, (view) => {
-        this.askedPeers.delete(peer);
-        if (view?.role !== 'master' || isSameTenure(tenure, view)) return;
-        if (this.tenure === tenure) this.fail('role-changed', `${peer} has become the master`);
-        if (this.orphans?.tenure === tenure) this.releaseOrphans(view);
-      });
-    }
+    this.peers.ask(this.access.peers, tenure, (peer, view) => {
+      if (this.tenure === tenure) this.fail('role-changed', `${peer} has become the master`);
+      if (this.orphans?.tenure === tenure) this.releaseOrphans(view);
+    });
   }
 
   private releaseOrphans(master: ReplicationView): void {
     if (!this.orphans) return;
     const { tenure, batches, close } = this.orphans;
     const inherited = provenBatches(batches, (offset) => inherits(master, tenure.replicationId, offset));
-    for (const { replies } of inherited) for (const { release } of replies) release();
+    for (const { replies, ticket } of inherited) for (const { release } of replies) release(ticket);
     close();
   }
 
@@ -424,15 +439,40 @@ export class Relay {
       const [oldest] = this.batches;
       if (!oldest) return;
       const waitedMs = this.host.now() - oldest.since;
-      const limitMs = Math.max(MAX_STALL_MS, this.access.timeoutMs);
-      if (waitedMs >= limitMs)
-        this.fail(
-          'unconfirmed',
-          `the server was busy, paused, at maxclients or ahead of its replicas for ${limitMs} ms`,
-        );
-      else if (waitedMs >= STALL_MS && this.tenure?.role === 'master') this.findNewMaster(this.tenure);
+      const { tenure } = this;
+      if (tenure?.role === 'master') this.watchMaster(tenure, waitedMs);
+      else if (waitedMs >= MAX_STALL_MS) this.fail('server-unavailable', `the server stalled for ${MAX_STALL_MS} ms`);
       this.watch();
     });
+  }
+
+  /**
+   * A held reply belongs to a command that was executed, so dropping it loses a popped job or makes a client repeat a write.
+   * The relay therefore waits as long as no other server can have become the master.
+   */
+  private watchMaster(tenure: ReplicationView, waitedMs: number): void {
+    const { peers, timeoutMs } = this.access;
+    if (waitedMs >= STALL_MS) this.findNewMaster(tenure);
+    if (waitedMs < timeoutMs) return;
+    if (this.peers.haveMajority(peers, 'away')) {
+      this.fail('unconfirmed', `this master has been cut off from most servers for ${timeoutMs} ms`);
+      return;
+    }
+    if (this.lacksReplicas) this.refuseReads(tenure);
+    const heldSince = this.batches.find(({ replies }) => replies.length > 0)?.since ?? Infinity;
+    // A firewall that rejects packets makes running servers seem down.
+    if (this.host.now() - heldSince >= MAX_STALL_MS && this.peers.haveMajority(peers, 'away', 'down'))
+      this.fail('unconfirmed', `most servers have been down for ${MAX_STALL_MS} ms`);
+  }
+
+  /** Replies to the held reads with an error. New clients are admitted, because the server itself refuses their writes. */
+  private refuseReads(tenure: ReplicationView): void {
+    const holding = new Set(this.batches.flatMap(({ replies }) => replies.map(({ session }) => session)));
+    const refused = new Set([...holding].filter((session) => session.refuseReads(NO_MAJORITY)));
+    for (const batch of this.batches) batch.replies = batch.replies.filter(({ session }) => !refused.has(session));
+    for (const client of this.takeClients()) this.admit(client, tenure);
+    const needed = [this.batches[0], this.openBatch, this.nextMarker?.batch, (this.confirmation as Marker)?.batch];
+    this.batches = this.batches.filter((batch) => batch.replies.length > 0 || needed.includes(batch));
   }
 
   private finishDrain(): void {
@@ -449,10 +489,8 @@ export class Relay {
   }
 }
 
-/** Returns the highest offset that the required number of peers has acknowledged. */
-function majorityOffset({ replicas }: ReplicationView, { peers, required }: RelayAccess): number {
-  const offsets = replicas.filter(({ host }) => peers.includes(host)).map(({ offset }) => offset);
-  return offsets.sort((one, other) => other - one)[required - 1] ?? 0;
+function connectedPeers({ replicas }: ReplicationView, { peers }: RelayAccess): number {
+  return replicas.filter(({ host, state }) => state === 'online' && peers.includes(host)).length;
 }
 
 function isSameTenure(one: ReplicationView, other: ReplicationView): boolean {

@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import { createServer, type Server, type Socket } from 'node:net';
-import { type Address, dial, type TlsConnectOptions } from '../../../redis/endpoint.js';
+import { connect, createServer, type NetConnectOpts, type Server, type Socket } from 'node:net';
 import { type AddressMapper, ReplyRewriter, rewriteAddresses } from './reply-rewriter.js';
 import { TlsTerminator, type TlsTerminatorOptions } from './tls-terminator.js';
 
@@ -11,15 +10,17 @@ export interface FrontOptions {
    * @default - all addresses
    */
   readonly host?: string;
-  /** The Sentinel in this pod. */
-  readonly sentinel: Address;
+  /** The socket of the Sentinel in this pod. It needs no TLS, which would double the memory of each client. */
+  readonly sentinel: NetConnectOpts;
   /**
    * Returns the function that rewrites the addresses for a new connection. If this call throws, the connection is
    * closed.
    */
-  readonly addressMap: () => AddressMapper;
+  readonly addressMap: (isTls: boolean) => AddressMapper;
   /** The maximum number of client connections. Further connections are closed at once. */
   readonly maxConnections: number;
+  /** Called for each client that a limit closes. */
+  readonly onLimit?: (reason: LimitReason) => void;
   /**
    * The TLS settings for client connections.
    * @default - plain text only
@@ -34,9 +35,11 @@ export interface FrontOptions {
 }
 
 /** The reason why the proxy in front of Sentinel closed a client's connection. */
-export type DropReason = 'connection-limit' | 'buffer-limit' | 'error';
+export type DropReason = LimitReason | 'error';
+export type LimitReason = 'connection-limit' | 'buffer-limit';
 
 const GREETING_TIMEOUT_MS = 10_000;
+const FULL_BACKLOG_RETRY_MS = 50;
 /** Sentinel's default `tcp-backlog`. */
 const MIN_BACKLOG = 511;
 /**
@@ -78,11 +81,14 @@ export class Front {
     const socketOptions = { allowHalfOpen: true, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
     this.server = createServer(socketOptions, (client) => this.accept(client));
     this.server.maxConnections = options.maxConnections;
-    this.server.on('drop', () => this.dropped['connection-limit']++);
+    this.server.on('drop', () => this.countLimit('connection-limit'));
     this.terminator =
       options.tls &&
-      new TlsTerminator(options.tls, this.greetingTimeoutMs, (client, tls) =>
-        this.closeOnError(client, () => this.forward(client, tls)),
+      new TlsTerminator(options.tls, this.greetingTimeoutMs, (client) =>
+        this.connect(
+          client.on('error', () => client.destroy()),
+          true,
+        ),
       );
   }
 
@@ -122,15 +128,29 @@ export class Front {
       this.closeOnError(client, () => {
         if (this.terminator && greeting[0] === TLS_HANDSHAKE) this.terminator.accept(client);
         else if (this.options.tls?.acceptsPlainText === false) client.destroy();
-        else this.forward(client);
+        else this.connect(client, false);
       });
     });
   }
 
-  private forward(client: Socket, tls?: TlsConnectOptions): void {
-    const map = this.options.addressMap();
+  /** Connects to Sentinel. Unlike TCP, a Unix socket refuses connections while its backlog is full, so that is retried. */
+  private connect(client: Socket, isTls: boolean): void {
+    if (client.destroyed) return;
+    const sentinel = connect(this.options.sentinel);
+    const failed = ({ code }: NodeJS.ErrnoException) => {
+      if (code === 'EAGAIN') setTimeout(() => this.connect(client, isTls), FULL_BACKLOG_RETRY_MS);
+      else client.destroy();
+    };
+    sentinel.once('error', failed).once('connect', () => {
+      sentinel.off('error', failed).on('error', () => sentinel.destroy());
+      if (!client.destroyed) this.closeOnError(client, () => this.forward(client, sentinel, isTls));
+      if (client.destroyed) sentinel.destroy();
+    });
+  }
+
+  private forward(client: Socket, sentinel: Socket, isTls: boolean): void {
+    const map = this.options.addressMap(isTls);
     const rewriter = new ReplyRewriter((strings) => rewriteAddresses(strings, map));
-    const sentinel = dial({ ...this.options.sentinel, tls });
     const session = { client, sentinel, rewriter, bufferedBytes: 0 };
     this.sessions.add(session);
     client.on('data', (chunk: Buffer) => {
@@ -143,15 +163,19 @@ export class Front {
     });
     // A client that has half-closed its connection still gets its replies.
     client.once('end', () => sentinel.end());
-    client.on('error', () => client.destroy()).once('close', () => this.end(session));
+    client.once('close', () => this.end(session));
     // The last reply, such as an error, is delivered if the kernel can take it.
-    sentinel.on('error', () => sentinel.destroy());
     sentinel.once('close', () => {
       client.destroySoon();
       const timer = setTimeout(() => client.destroy(), this.greetingTimeoutMs).unref();
       client.once('close', () => clearTimeout(timer));
     });
     client.resume();
+  }
+
+  private countLimit(reason: LimitReason): void {
+    this.dropped[reason]++;
+    this.options.onLimit?.(reason);
   }
 
   private closeOnError(client: Socket, step: () => void): void {
@@ -170,7 +194,7 @@ export class Front {
     for (const session of this.sessions) this.measure(session);
     for (const largest of [...this.sessions].sort((a, b) => b.bufferedBytes - a.bufferedBytes)) {
       if (this.bufferedBytes <= MAX_BUFFERED_BYTES) return;
-      this.dropped['buffer-limit']++;
+      this.countLimit('buffer-limit');
       this.end(largest);
     }
   }

@@ -1,50 +1,82 @@
+import { join } from 'node:path';
+import type { LogEvent } from '../../../contract/log.js';
+import { SENTINEL_SOCKET_FILE } from '../../../contract/paths.js';
 import { EXTERNAL_FRONT_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
+import { createLogger, type Logger } from '../../runtime/log.js';
 import { readSavedAddresses } from '../../runtime/member-addresses.js';
 import { counter, gauge, type MetricFamily, type MetricSample } from '../../runtime/metrics.js';
 import { certificateReader } from '../certificate.js';
 import type { GatewaySettings } from '../settings.js';
-import { Front } from './front.js';
-import { toExternal, toRelay } from './reply-rewriter.js';
+import { Front, type FrontOptions, type LimitReason } from './front.js';
+import { toExternal, toRelay, toRelayByName } from './reply-rewriter.js';
+
+type Clients = 'internal' | 'external';
+
+const LOG_INTERVAL_MS = 1000;
 
 /**
  * The proxies in front of a pod's Sentinel: one for in-cluster clients, and one for external clients. Either may be
  * absent.
  */
-export type Fronts = ReadonlyMap<'internal' | 'external', Front>;
+export type Fronts = ReadonlyMap<Clients, Front>;
 
 /**
  * Starts the proxies in front of the pod's Sentinel. The `durable` profile needs one for in-cluster clients, and
  * `access.external` needs one for external clients.
  */
-export async function startFronts(settings: GatewaySettings): Promise<Fronts> {
-  const { front, bind: host, local, runDir, holdsReplies } = settings;
-  const fronts = new Map<'internal' | 'external', Front>();
+export async function startFronts(
+  settings: GatewaySettings,
+  log: Logger<LogEvent> = createLogger('gateway'),
+): Promise<Fronts> {
+  const { front, bind: host, runDir, holdsReplies } = settings;
+  const fronts = new Map<Clients, Front>();
   if (!front) return fronts;
   const { external, members } = front;
   const common = {
     host,
-    sentinel: { host: local, port: front.sentinelPort },
+    sentinel: { path: join(runDir, SENTINEL_SOCKET_FILE) },
     tls: settings.tls && {
       certificate: certificateReader(runDir),
       requiresClientCertificate: settings.tls.clients === 'required',
       acceptsPlainText: settings.tls.transition !== undefined,
     },
   };
+  const resolved = () => {
+    const addresses = readSavedAddresses({ ...members, runDir });
+    if (!addresses) throw new Error('The agent has not yet resolved the addresses of the members.');
+    return addresses;
+  };
+  const add = (clients: Clients, port: number, maxConnections: number, addressMap: FrontOptions['addressMap']) => {
+    const onLimit = limitLogger(log, clients, maxConnections);
+    fronts.set(clients, new Front({ ...common, port, maxConnections, addressMap, onLimit }));
+  };
   if (holdsReplies) {
-    const { maxConnections } = front;
-    fronts.set('internal', new Front({ ...common, port: SENTINEL_PORT, maxConnections, addressMap: () => toRelay }));
+    add('internal', SENTINEL_PORT, front.maxConnections, (isTls) =>
+      isTls && settings.tls?.transition ? toRelayByName(members, resolved()) : toRelay,
+    );
   }
   if (external) {
-    const addressMap = () => {
-      const resolved = readSavedAddresses({ ...members, runDir });
-      if (!resolved) throw new Error('The agent has not yet resolved the addresses of the members.');
-      return toExternal({ ...external, hasReadPorts: holdsReplies }, [members, resolved]);
-    };
-    const { maxConnections } = external;
-    fronts.set('external', new Front({ ...common, port: EXTERNAL_FRONT_PORT, maxConnections, addressMap }));
+    add('external', EXTERNAL_FRONT_PORT, external.maxConnections, () =>
+      toExternal({ ...external, hasReadPorts: holdsReplies }, [members, resolved()]),
+    );
   }
   await Promise.all([...fronts.values()].map((one) => one.listen()));
   return fronts;
+}
+
+/** Returns a function that logs each kind of limit at most once a second. */
+function limitLogger(log: Logger<LogEvent>, clients: Clients, maxConnections: number): (reason: LimitReason) => void {
+  const messages = {
+    'connection-limit': `Refused an ${clients} client of Sentinel, because ${maxConnections} are connected. Raise the memory in resources.gateway and resources.sentinel.`,
+    'buffer-limit': `Closed an ${clients} client of Sentinel, because its unread data has filled the buffers.`,
+  };
+  const loggedAt = new Map<LimitReason, number>();
+  return (reason) => {
+    const now = performance.now();
+    if (now - (loggedAt.get(reason) ?? -Infinity) < LOG_INTERVAL_MS) return;
+    loggedAt.set(reason, now);
+    log({ event: `sentinel-${reason}`, message: messages[reason] });
+  };
 }
 
 export function frontMetrics(fronts: Fronts): MetricFamily[] {

@@ -1,8 +1,8 @@
 import { externalPorts } from '../../../contract/external-ports.js';
-import { RELAY_MASTER_PORT, RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
+import { REDIS_PORT, RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
 import { type Address, formatAddress } from '../../../redis/endpoint.js';
 import { ProtocolError } from '../../../redis/parser.js';
-import { type MemberAddresses, withoutTrailingDot } from '../../runtime/member-addresses.js';
+import { addressesByName, type MemberAddresses, withoutTrailingDot } from '../../runtime/member-addresses.js';
 
 /** The types that are followed by a payload: bulk string, verbatim string and bulk error. */
 const BULK_TYPES = '$=!';
@@ -190,13 +190,22 @@ function replaceAddress(items: string[], hostAt: number, portAt: number, role: I
   return address;
 }
 
-const RELAY_PORTS = { master: RELAY_MASTER_PORT, replica: RELAY_READ_PORT, sentinel: SENTINEL_PORT } as const;
+const RELAY_PORTS = { master: REDIS_PORT, replica: RELAY_READ_PORT, sentinel: SENTINEL_PORT } as const;
 
 /**
  * Replaces the port in an address from Sentinel with the gateway's port. Used for in-cluster clients of a `durable`
  * topology. The host is not checked, so that no address can lead a client past the gateway.
  */
 export const toRelay: AddressMapper = ({ host }, role) => ({ host, port: RELAY_PORTS[role] });
+
+/**
+ * Like `toRelay`, but also replaces a member's IP address with its hostname, which a TLS client can verify. Sentinel
+ * still reports IP addresses in the first stage of a TLS transition.
+ */
+export function toRelayByName(names: MemberAddresses, resolved: MemberAddresses): AddressMapper {
+  const nameOf = new Map([...addressesByName(names, resolved)].map(([name, address]) => [address, name]));
+  return ({ host, port }, role) => toRelay({ host: nameOf.get(host) ?? host, port }, role);
+}
 
 export interface ExternalEndpoint {
   readonly host: string;

@@ -1,7 +1,18 @@
-// The relay's only use of a private part of Node.js.
+// The relay's only uses of private parts of Node.js.
 
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type OnReadOpts, Socket } from 'node:net';
+import { TLSSocket } from 'node:tls';
+
+/** Returns the file descriptor of a connected socket, or -1 if the socket encrypts its data. */
+export function descriptorOf(socket: Socket): number {
+  return socket instanceof TLSSocket ? -1 : Reflect.get(socket, '_handle').fd;
+}
+
+/** Returns the TCP socket that carries an accepted connection. */
+export function tcpSocketOf(socket: Socket): Socket {
+  return socket instanceof TLSSocket ? Reflect.get(socket, '_parent') : socket;
+}
 
 /**
  * Moves an accepted connection to a socket with the option `onread`, which Node.js does not offer for servers. Without
@@ -41,6 +52,7 @@ async function readIntoBuffer(accepted: Socket): Promise<void> {
   const buffer = Buffer.alloc(1);
   const moved = withReadBuffer(accepted, { buffer, callback: () => true });
   if (moved.pending) throw new Error('a connection cannot be moved to another socket');
+  if (!(descriptorOf(moved) >= 0)) throw new Error('a connection has no file descriptor');
   await once(moved.resume(), 'end');
   moved.destroy();
   if (buffer[0] === 0) throw new Error('a moved connection ignores its read buffer');

@@ -2,10 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
 import type { RelayAccess } from '../../../contract/relay.js';
-import { ask, Connection } from '../../../redis/connection.js';
+import { Connection } from '../../../redis/connection.js';
 import type { Address, Endpoint } from '../../../redis/endpoint.js';
 import { type Failure, isList, type Outcome } from '../../../redis/outcome.js';
 import {
+  type PeerReply,
   RELAY_WAIT_MS,
   type RelayLink,
   type ReplicationView,
@@ -15,6 +16,11 @@ import {
 
 /** How often a link sends a command, so that the server's `timeout` setting does not close it. */
 const KEEP_ALIVE_INTERVAL_MS = 1000;
+/**
+ * PUBLISH would cause an endless loop: its message would reach clients that run `PSUBSCRIBE *`, and delivering it would
+ * need another confirmation.
+ */
+const MARKER = ['SPUBLISH', CONFIRM_CHANNEL, ''];
 const INFO = ['INFO', 'replication'];
 const INFO_WITH_FILE = [...INFO, 'persistence', 'cpu'];
 const STREAM_FIELDS =
@@ -44,9 +50,12 @@ export class ServerLink implements RelayLink {
   /** Whether the archiver or the mover is attached. Either can satisfy `WAIT` before a peer has processed the writes. */
   private hasTools = true;
 
-  constructor(endpoint: Endpoint) {
+  constructor(
+    path: string,
+    private readonly access: RelayAccess,
+  ) {
     const setName = ['CLIENT', 'SETNAME', 'relay-confirm'];
-    this.connection = Connection.open(endpoint, { setup: [['CLIENT', 'NO-EVICT', 'ON'], setName] });
+    this.connection = Connection.open(localEndpoint(path, access), { setup: [['CLIENT', 'NO-EVICT', 'ON'], setName] });
     // The name is the keep-alive, because a busy server refuses the first attempt to set it.
     const keepAlive = setInterval(() => void this.connection.send(setName), KEEP_ALIVE_INTERVAL_MS).unref();
     void this.connection.closed.then(() => clearInterval(keepAlive));
@@ -61,14 +70,11 @@ export class ServerLink implements RelayLink {
   }
 
   info(done: (view: ReplicationView | Failure) => void, withFile: boolean): void {
-    void this.connection.send(withFile ? INFO_WITH_FILE : INFO).then((outcome) => done(viewOf(outcome)));
+    void this.connection.send(withFile ? INFO_WITH_FILE : INFO).then((outcome) => done(viewOf(outcome, this.access)));
   }
 
   publish(done: (failure?: Failure) => void): void {
-    // PUBLISH would cause an endless loop: its message would reach clients that run `PSUBSCRIBE *`, and delivering it
-    // would need another confirmation.
-    const published = this.connection.send(['SPUBLISH', CONFIRM_CHANNEL, '']);
-    void published.then((outcome) => done(outcome.kind === 'reply' ? undefined : outcome));
+    void this.connection.send(MARKER).then((outcome) => done(outcome.kind === 'reply' ? undefined : outcome));
   }
 
   wait(
@@ -93,38 +99,72 @@ export class ServerLink implements RelayLink {
 
   private resultOf(counts: Outcome | undefined, info: Outcome): WaitResult | Failure {
     if (counts?.kind === 'error' && counts.message.startsWith('ERR unknown command')) this.hasWaitAof = false;
-    if (!counts || !this.hasWaitAof) return viewOf(info);
+    if (!counts || !this.hasWaitAof) return viewOf(info, this.access);
     if (counts.kind !== 'reply') return counts;
     const [local, replicas] = isList(counts.reply) ? counts.reply : [];
-    const view = viewOf(info);
+    const view = viewOf(info, this.access);
     if ('kind' in view) return view;
     this.hasTools = view.replicas.some(({ port }) => port === 0);
     return { ...view, fsynced: { locally: local === 1, replicas: Number(replicas) } };
   }
 }
 
-/** Returns the replication state of another pod's server, or undefined after any failure. */
-export async function peerView(peer: Address, access: () => RelayAccess): Promise<ReplicationView | undefined> {
+/** Asks another pod's relay for the state of its server. */
+export async function askPeer(peer: Address, access: () => RelayAccess): Promise<PeerReply> {
+  let connection: Connection | undefined;
   try {
-    const view = viewOf(await ask(relayEndpoint(peer, access(), true), INFO));
-    return 'kind' in view ? undefined : view;
+    const settings = access();
+    const { timeoutMs } = settings;
+    connection = Connection.open(peerEndpoint(peer, settings));
+    const view = viewOf(await connection.send(INFO, timeoutMs), settings);
+    if ('kind' in view) return view.kind === 'silent' ? 'silent' : 'down';
+    if (view.role !== 'master') return view;
+    // A relay holds the reply to INFO only on a connection that has sent a command for data, which ECHO counts as.
+    const [echo, info] = await Promise.all([['ECHO', ''], INFO].map((one) => connection?.send(one, timeoutMs)));
+    const confirmed = echo?.kind === 'reply' && info ? viewOf(info, settings) : undefined;
+    return confirmed && !('kind' in confirmed) ? confirmed : 'unconfirmed';
   } catch {
-    return undefined;
+    return 'down';
+  } finally {
+    connection?.close();
   }
 }
 
-/** Returns the endpoint of a server. The certificate of the pod's own server is not verified. */
-export function relayEndpoint(server: Address, access: RelayAccess, isPeer = false): Endpoint {
-  const { user, password, tlsDir, timeoutMs } = access;
-  const endpoint = { ...server, user, password, connectTimeoutMs: timeoutMs };
+/**
+ * Runs a client's `WAIT` or `WAITAOF` for everything that the server has written so far. Returns the number of replicas
+ * in the reply, Infinity if that includes all peers, and 0 after a failure.
+ */
+export async function countReplicas(path: string, access: () => RelayAccess, args: readonly string[]): Promise<number> {
+  let connection: Connection | undefined;
+  try {
+    const settings = access();
+    connection = Connection.open(localEndpoint(path, settings));
+    if ((await connection.send(MARKER)).kind !== 'reply') return 0;
+    const outcome = await connection.send(args);
+    const replicas = outcome.kind === 'reply' ? Number([outcome.reply].flat().at(-1)) : 0;
+    return replicas >= settings.peers.length ? Infinity : replicas;
+  } catch {
+    return 0;
+  } finally {
+    connection?.close();
+  }
+}
+
+/** Returns the endpoint of the pod's own server. */
+export function localEndpoint(path: string, access?: RelayAccess): Endpoint {
+  const { user, password, timeoutMs } = access ?? {};
+  return { host: path, port: 0, path, user, password, connectTimeoutMs: timeoutMs };
+}
+
+function peerEndpoint(peer: Address, { user, password, tlsDir, timeoutMs }: RelayAccess): Endpoint {
+  const endpoint = { ...peer, user, password, connectTimeoutMs: timeoutMs };
   if (tlsDir === undefined) return endpoint;
   const read = (file: string) => readFileSync(join(tlsDir, file));
-  const trust = isPeer ? { ca: read('ca.crt') } : { rejectUnauthorized: false };
-  return { ...endpoint, tls: { cert: read('tls.crt'), key: read('tls.key'), ...trust } };
+  return { ...endpoint, tls: { cert: read('tls.crt'), key: read('tls.key'), ca: read('ca.crt') } };
 }
 
 /** Parses only the needed fields. With the general parser, INFO takes about 7% of the relay's CPU time. */
-function viewOf(outcome: Outcome): ReplicationView | Failure {
+function viewOf(outcome: Outcome, { aliases }: RelayAccess): ReplicationView | Failure {
   if (outcome.kind !== 'reply') return outcome;
   const info = String(outcome.reply);
   const [, role, links = '', replicationId, previousId = '', offset, secondOffset] = STREAM_FIELDS.exec(info) ?? [];
@@ -137,16 +177,16 @@ function viewOf(outcome: Outcome): ReplicationView | Failure {
     previous: { replicationId: previousId, offset: Number(secondOffset) - 1 },
     fileVersion: fileVersionOf(info),
     linkUp: links.includes('master_link_status:up'),
-    replicas: replicasOf(links),
+    replicas: replicasOf(links, aliases),
   };
 }
 
 /** Avoids `matchAll`, which copies the expression and takes twice as long. */
-function replicasOf(links: string): ReplicationView['replicas'] {
+function replicasOf(links: string, aliases: RelayAccess['aliases']): ReplicationView['replicas'] {
   const replicas = [];
   for (let match = REPLICA_FIELDS.exec(links); match; match = REPLICA_FIELDS.exec(links)) {
     const [, host = '', port, state = '', offset] = match;
-    replicas.push({ host, port: Number(port), state, offset: Number(offset) });
+    replicas.push({ host: aliases?.[host] ?? host, port: Number(port), state, offset: Number(offset) });
   }
   return replicas;
 }

@@ -115,10 +115,10 @@ export class Deployment {
     await this.kubectl.apply(objects);
   }
 
-  /** Allows the client pods to bypass the gateway of a `durable` topology, which `healthy()` requires. */
+  /** Allows the client pods to reach Sentinel's own port in a `durable` topology, which `healthy()` requires. */
   async allowDirectAccess(): Promise<void> {
     const { name } = this.manifest;
-    const ports = [6379, Number(this.manifest.setting('SENTINEL_PORT'))].map((port) => ({ port }));
+    const ports = [{ port: Number(this.manifest.setting('SENTINEL_PORT')) }];
     const spec = {
       podSelector: { matchLabels: selector(name, 'server') },
       ingress: [{ from: [{ podSelector: { matchLabels: clientLabels(name) } }], ports }],

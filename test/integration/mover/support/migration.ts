@@ -59,10 +59,21 @@ export function plainSide(name: string, { endpoint: { host, port, password } }: 
 }
 
 /** @param mainPassword the password of a topology with ACL users, from which the mover derives its own */
-export function topologySide(name: string, { endpoints }: Rehearsal, mainPassword?: string): SideConnection {
+export function topologySide(
+  name: string,
+  { endpoints }: Rehearsal,
+  mainPassword?: string,
+  serverPort?: number,
+): SideConnection {
   const { masterName, sentinels, server } = discoveryOf(endpoints, 2000, ownLogin(mainPassword));
   const { user, password, tls } = server('', 0);
-  return new SideConnection({ name, masterName, sentinels: sentinels(), login: () => ({ user, password, tls }) });
+  return new SideConnection({
+    name,
+    masterName,
+    sentinels: sentinels(),
+    serverPort,
+    login: () => ({ user, password, tls }),
+  });
 }
 
 function ownLogin(mainPassword?: string) {
@@ -71,7 +82,7 @@ function ownLogin(mainPassword?: string) {
 
 /** A client of one server of a topology. */
 export function podOf({ view, endpoints }: Rehearsal, pod = 'cache-0'): Client & Reachable {
-  const endpoint = discoveryOf(endpoints, 2000).server(endpoints.addressOf(pod), endpoints.redisPort);
+  const endpoint = discoveryOf(endpoints, 2000).server(endpoints.addressOf(pod), endpoints.serverPort);
   return { endpoint, ask: (...command) => view.redis(pod, ...command) };
 }
 
@@ -107,12 +118,12 @@ export class RunningMover {
     const options: MoverOptions = {
       migration: { direction, external: 'external.example.com' },
       sides: {
-        topology: topologySide(topologyName, rehearsal, mainPassword),
+        topology: topologySide(topologyName, rehearsal, mainPassword, endpoints.serverPort),
         external: external instanceof SideConnection ? external : plainSide(externalName, external),
       },
       topology: {
         agents: hosts.map((host) => ({ host, port: endpoints.agentPort })),
-        servers: hosts.map((host) => server(host, endpoints.redisPort)),
+        servers: hosts.map((host) => server(host, endpoints.serverPort)),
         password: mainPassword ?? endpoints.password,
       },
       host: '127.0.0.1',

@@ -16,10 +16,11 @@ export async function backedUpRehearsal(props: RedisSentinelProps = {}) {
   closeAfterTest(rehearsal);
   rehearsal.start();
   const master = await rehearsal.healthy();
-  const { masterName, sentinels, sentinelPort, addressOf } = rehearsal.endpoints;
+  const { masterName, sentinels, sentinelPort, serverPort, addressOf } = rehearsal.endpoints;
   const source = new SentinelSource({
     masterName,
     sentinels: sentinels.map((pod) => ({ host: addressOf(pod), port: sentinelPort })),
+    serverPort,
     agentPort: AGENT_PORT,
     login: () => BACKUP_LOGIN,
   });

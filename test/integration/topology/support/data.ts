@@ -58,7 +58,7 @@ export async function addKeys(
   replicas: readonly string[] = [],
 ): Promise<void> {
   const { endpoints, view } = rehearsal;
-  await setKeys(discoveryOf(endpoints, 5000).server(endpoints.addressOf(master), endpoints.redisPort), prefix, count);
+  await setKeys(discoveryOf(endpoints, 5000).server(endpoints.addressOf(master), endpoints.serverPort), prefix, count);
   for (const pod of [master, ...replicas])
     await rehearsal.until(async () => (await view.redis(pod, 'EXISTS', `${prefix}:${count}`)) === 1, `${pod} lags`);
 }

@@ -143,7 +143,7 @@ export class RehearsedPrometheus {
   private export(pod: string): ChildProcess {
     const { endpoints } = this.rehearsal;
     const flags = [
-      `-redis.addr=redis://${endpoints.addressOf(pod)}:${endpoints.redisPort}`,
+      `-redis.addr=redis://${endpoints.addressOf(pod)}:${endpoints.serverPort}`,
       `-redis.password-file=${this.rehearsal.container(pod, 'agent').plan.env.EXPORTER_PASSWORDS}`,
       `-web.listen-address=${endpoints.addressOf(pod)}:${EXPORTER_PORT}`,
     ];

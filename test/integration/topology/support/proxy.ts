@@ -10,6 +10,7 @@ import type { Outcome } from '../../../../src/redis/outcome.js';
 import { own } from '../../../support/own-processes.js';
 import type { PlainObject } from '../../../unit/constructs/synth.js';
 import { DnsServer } from './dns-server.js';
+import { withTargetPorts } from './service-ports.js';
 
 const CONFIG = 'haproxy.cfg';
 /** The HAProxy directive that selects the cluster's DNS server. */
@@ -34,7 +35,7 @@ export class RehearsedProxy {
     readonly address: string,
   ) {
     const { data } = (objects as PlainObject[]).find(({ kind, data }) => kind === 'ConfigMap' && CONFIG in data);
-    const config: string = data[CONFIG];
+    const config = withTargetPorts(data[CONFIG], objects);
     expect(config).toContain(CLUSTER_DNS);
     writeFileSync(this.file, config.replace(CLUSTER_DNS, `nameserver cluster ${names.address}`));
     writeFileSync(join(this.folder, 'follow.lua'), data['follow.lua']);

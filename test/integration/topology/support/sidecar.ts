@@ -13,6 +13,7 @@ import type { PlainObject } from '../../../unit/constructs/synth.js';
 import { DnsServer } from './dns-server.js';
 import { HAPROXY_PATH } from './proxy.js';
 import { objectsOf } from './rehearsed.js';
+import { withTargetPorts } from './service-ports.js';
 
 const PORTS = { master: 6379, read: 6380 } as const;
 
@@ -47,7 +48,7 @@ export class RehearsedSidecar {
     );
     mkdirSync(join(this.folder, 'proxy'));
     for (const [file, text] of Object.entries<string>(data)) {
-      writeFileSync(join(this.folder, 'proxy', file), change(text));
+      writeFileSync(join(this.folder, 'proxy', file), change(withTargetPorts(text, objects)));
     }
     onTestFinished(() => this.close());
   }

@@ -35,7 +35,7 @@ export async function writeValues(server: Endpoint, values: Values): Promise<voi
 /** Writes to a pod's server, and waits until these replicas have the writes. */
 export async function writeTo(rehearsal: Rehearsal, pod: string, values: Values, replicas: readonly string[] = []) {
   const { endpoints } = rehearsal;
-  await writeValues(discoveryOf(endpoints, 5000).server(endpoints.addressOf(pod), endpoints.redisPort), values);
+  await writeValues(discoveryOf(endpoints, 5000).server(endpoints.addressOf(pod), endpoints.serverPort), values);
   for (const replica of replicas) await untilServed(rehearsal, replica, values);
 }
 

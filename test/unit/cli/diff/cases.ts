@@ -8,7 +8,8 @@ const STRICT = 'profile: strict\n';
 const DURABLE = 'profile: durable\n';
 const SEPARATE = `${ASYNC}sentinels: { separate: { count: 3 } }\n`;
 const USERS = 'auth: { secret: {}, users: [{ name: shop }]';
-const tls = (stage: string) => `${ASYNC}tls: { secret: {}, transition: ${stage} }`;
+const durableTls = (stage: string) => `tls: { secret: {}, transition: ${stage} }`;
+const tls = (stage: string) => `${ASYNC}${durableTls(stage)}`;
 const STANDBY = 'standbyOf: { server: west }';
 
 /** Topology changes and the findings that `diff` must report for them. */
@@ -43,6 +44,10 @@ export const CASES: readonly Case[] = [
   ],
   ['TLS in steps', ASYNC, `${ASYNC}tls: { secret: {}, transition: accept }`, 'topology', 'change', /TLS: stage 1 of 4/],
   ['TLS for clients too early', tls('accept'), tls('prefer'), 'topology', 'danger', /skips a stage/],
+  ['TLS for the clients of durable', durableTls('accept'), durableTls('prefer'), 'topology', 'change', /stage 3 of 4/],
+  ['plain text for the clients of durable', durableTls('prefer'), durableTls('accept'), 'topology', 'change', /stage 1 of 4/],
+  ['TLS in durable without accept', '', durableTls('prefer'), 'topology', 'danger', /skips a stage/],
+  ['five durable servers to three', 'servers: 5', '', 'pods', 'change', /reads and writes stop .* 2 remaining .* 4 to 12 s each/],
   ['TLS for clients', tls('internal'), tls('prefer'), 'topology', 'change', /TLS: stage 3 of 4/],
   ['users in one step', '', `${USERS} }`, 'topology', 'danger', /ACL users: stage 3 of 3 .* skips a stage/],
   ['users in steps', '', `${USERS}, defaultUser: used }`, 'topology', 'change', /ACL users: stage 1 of 3/],
@@ -58,9 +63,9 @@ export const CASES: readonly Case[] = [
   ['the master name', '', 'masterName: shop', 'topology', 'danger', /from `mymaster` to `shop`/],
   ['separate Sentinels', ASYNC, SEPARATE, 'topology', 'danger', /3 Sentinels in separate pods instead of 0/],
   ['durable, for the guarantees', STRICT, DURABLE, 'guarantees', 'change', /master loses no acknowledged write/],
-  ['durable, for the clients', STRICT, DURABLE, 'clients', 'change', /ports 6380 and 6381 instead of 6379/],
-  ['durable back to strict', DURABLE, STRICT, 'clients', 'change', /port 6379 again/],
-  ['durable back to async', DURABLE, ASYNC, 'clients', 'danger', /no longer expose the ports/],
+  ['durable, for the clients', STRICT, DURABLE, 'clients', 'change', /Every reply waits for a replica/],
+  ['durable back to strict', DURABLE, STRICT, 'clients', 'change', /no longer wait/],
+  ['durable back to async', DURABLE, ASYNC, 'clients', 'change', /no longer wait/],
   // Removed connections to another copy of the data.
   ['a removed standbyOf', STANDBY, '', 'topology', 'danger', /^`standbyOf` is removed/],
   ['a site that leaves its pair', STANDBY, 'standbyOf: none', 'topology', 'danger', /both sites accept writes/],

@@ -42,7 +42,7 @@ it.each([
 });
 
 it.each([
-  ['', 'memory: 2Gi', 'rolling', /^cache-2, cache-1 and cache-0 are replaced in this order.*15 s.*No write is lost$/],
+  ['', 'memory: 2Gi', 'rolling', /^cache-2, cache-1 and cache-0 are replaced in this order.*is ready.*No write is lost$/],
   ['', 'memory: 4Gi', 'rolling', /^Kubernetes refuses this change until/],
   ['', 'engine: valkey', 'stalled', /stalls at the first pod/],
   ['stopped: true', 'engine: valkey', 'stalled', /cannot start/],
@@ -86,6 +86,8 @@ it('every rule has a test case', () => {
   const told = new Set(
     CASES.flatMap(([, before, after]) => changed(before, after).findings.map(({ area, field }) => `${area} ${field}`)),
   );
+  // No topology file changes the protocol, so stopped.test.ts has that case.
+  told.add('topology agent PROTOCOL');
   expect(RULES.map(({ area, field }) => `${area} ${field}`).filter((rule) => !told.has(rule))).toEqual([]);
 });
 

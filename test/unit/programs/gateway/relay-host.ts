@@ -1,10 +1,10 @@
 import type { RelayAccess } from '../../../../src/contract/relay.js';
 import type {
+  PeerReply,
   RelayHost,
   RelayLink,
   RelayPort,
   RelaySession,
-  ReplicationView,
   WaitResult,
 } from '../../../../src/programs/gateway/drive/host.js';
 import { Relay } from '../../../../src/programs/gateway/drive/relay.js';
@@ -43,7 +43,7 @@ export class ScriptedHost implements RelayHost {
   readonly relay = new Relay(this);
   readonly links: ScriptedLink[] = [];
   readonly sessions = new Map<string, RelaySession>();
-  readonly peerRequests: ((view?: ReplicationView) => void)[] = [];
+  readonly peerRequests: ((reply: PeerReply) => void)[] = [];
   readonly confirmationSeconds: number[] = [];
   /** The reported closures of at least one connection. */
   readonly closures: string[] = [];
@@ -78,7 +78,7 @@ export class ScriptedHost implements RelayHost {
     return link;
   }
 
-  askPeer(_peer: string, done: (view?: ReplicationView) => void): void {
+  askPeer(_peer: string, done: (reply: PeerReply) => void): void {
     this.peerRequests.push(done);
   }
 
@@ -98,6 +98,8 @@ export class ScriptedHost implements RelayHost {
     const log = (event: string) => this.events.push(`${name} ${event}`);
     let wasSuspended = false;
     const session: RelaySession = {
+      start: () => {},
+      refuseReads: (error) => name.startsWith('reader') && log(`gets ${error.split(' ')[0]}`) > 0,
       suspend: (isSuspended) => {
         if (isSuspended !== wasSuspended) log(isSuspended ? 'suspended' : 'resumed');
         wasSuspended = isSuspended;
@@ -109,7 +111,7 @@ export class ScriptedHost implements RelayHost {
       return this.sessions.get(name);
     };
     this.sessions.set(name, session);
-    this.relay.accept({ port, admit, refuse: () => log('refused') });
+    this.relay.accept({ port, admit, refuse: (error) => log(error ? `gets ${error.split(' ')[0]}` : 'refused') });
     return this.advance();
   }
 
@@ -138,8 +140,8 @@ export class ScriptedHost implements RelayHost {
   }
 
   /** Replies to the oldest request to a peer. */
-  replyAsPeer(view?: ReplicationView): this {
-    this.peerRequests.shift()?.(view);
+  replyAsPeer(reply: PeerReply): this {
+    this.peerRequests.shift()?.(reply);
     return this.advance();
   }
 

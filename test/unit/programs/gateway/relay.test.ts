@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nextWait } from '../../../../src/programs/gateway/drive/confirming-peers.js';
-import type { RelaySession, WaitResult } from '../../../../src/programs/gateway/drive/host.js';
+import type { PeerReply, RelaySession, WaitResult } from '../../../../src/programs/gateway/drive/host.js';
 import type { Failure } from '../../../../src/redis/outcome.js';
 import { ScriptedHost } from './relay-host.js';
 
@@ -131,26 +131,40 @@ describe('a confirmation', () => {
     expect(host.closures).toEqual(['1 server-unavailable: disconnected']);
   });
 
-  it.each([
-    [100, 10],
-    [2000, 4],
-  ])('with waits of %i ms times out after %i waits without progress', (waitMs, waits) => {
+  it.each<[string, PeerReply, PeerReply]>([
+    ['both peers replicate slowly', REPLICA, REPLICA],
+    ['one peer is silent', 'silent', REPLICA],
+    ['one peer is down, and the other is loading', 'down', { ...REPLICA, replicationId: 'none', linkUp: false }],
+  ])('has no deadline if %s', (_, one, other) => {
     const host = serving().hold('a').reply(master(100, 50));
-    host.advance(200).reply(master(100, 50)).reply(master(100, 60));
-    for (let wait = 1; wait < waits; wait++) host.advance(waitMs).reply(master(100, 60));
-    expect(host.takeEvents()).toBe('');
-    expect(host.advance(waitMs).reply(master(100, 60)).takeEvents()).toBe('a closed, b closed');
-    expect(host.closures).toEqual(['2 unconfirmed: too few servers had the writes on disk within 1000 ms']);
+    for (let second = 0; second < 120; second++) host.advance(1000).replyAsPeer(one).replyAsPeer(other);
+    expect(host.reply(master()).takeEvents()).toBe('a released');
+  });
+
+  it.each<[string, PeerReply, PeerReply, number]>([
+    ['both peers are silent', 'silent', 'silent', 1000],
+    ['one peer is silent, and the other follows another master', 'silent', { ...REPLICA, replicationId: 'new' }, 1000],
+    ['both peers are down', 'down', 'down', 30_000],
+    ['one peer is down, and the other is silent', 'down', 'silent', 30_000],
+  ])('is given up if %s', (_, one, other, limitMs) => {
+    const host = serving().hold('a').accept('c').advance(250).replyAsPeer(one).replyAsPeer(other);
+    expect(host.advance(limitMs - 251).takeEvents()).toBe('');
+    expect(host.peerRequests).toHaveLength(2);
+    expect(host.advance(1).takeEvents()).toBe('a closed, b closed, c gets NOREPLICAS');
     expect(host.hold('a').advance(100).outstanding()).toEqual(['closed']);
   });
 
-  it('waits 30 s for a stalled server, with one request at a time to each peer', () => {
-    const host = serving().hold('a').advance(250);
-    expect(host.peerRequests).toHaveLength(2);
-    host.replyAsPeer(master()).replyAsPeer(REPLICA);
-    expect(host.advance(29_749).takeEvents()).toBe('');
-    expect(host.peerRequests).toHaveLength(2);
-    expect(host.advance(1).closures).toEqual([expect.stringMatching(/^2 unconfirmed: .* for 30000 ms/)]);
+  it('does not count a peer that was silent during an earlier confirmation', () => {
+    const host = serving().hold('a').advance(250).replyAsPeer('silent').reply(master()).replyAsPeer('silent');
+    expect(host.hold('b').advance(5000).takeEvents()).toBe('a released');
+  });
+
+  it('without connected replicas refuses reads, admits clients, and keeps the reply to a write', () => {
+    const alone = { ...master(), replicas: [] };
+    const host = serving().accept('reader').reply(master()).hold('a').reply(alone).hold('reader').accept('c');
+    expect(host.reply(alone, SPARE).advance(749).takeEvents()).toBe('reader admitted');
+    expect(host.advance(500).takeEvents()).toBe('reader gets NOREPLICAS, c admitted');
+    expect(host.reply(master()).reply(master(), SPARE).takeEvents()).toBe('a released');
   });
 
   it('sends no request to the peers unless a master has stalled', () => {
@@ -299,7 +313,7 @@ describe('the end of a tenure', () => {
     ['another stream', newMaster(999, 'other'), ''],
     ['no earlier stream', { ...newMaster(0), previous: undefined }, ''],
   ])('releases the inherited replies if the new master has %s', (_, view, released) => {
-    const host = crashed().advance(25).replyAsPeer(undefined).replyAsPeer(view);
+    const host = crashed().advance(25).replyAsPeer('down').replyAsPeer(view);
     expect(host.takeEvents()).toBe(`${released}a closed, b closed`);
     expect(host.advance(2000).takeEvents()).toBe('');
     expect(host.peerRequests).toEqual([]);
@@ -360,7 +374,7 @@ describe('on a replica', () => {
   it('only the read port admits clients, and each reply needs a later INFO', () => {
     const host = serving(REPLICA).accept('c').hold('a');
     expect(host.outstanding()).toEqual(['INFO']);
-    expect(host.reply(REPLICA).takeEvents()).toBe('c refused');
+    expect(host.reply(REPLICA).takeEvents()).toBe('c gets READONLY');
     expect(host.reply(REPLICA).takeEvents()).toBe('a released');
     expect(host.closures).toEqual([expect.stringMatching(/^1 not-master: .* is a replica/)]);
   });
@@ -424,7 +438,7 @@ describe('a drain', () => {
 
 it.each([
   [BUSY, ''],
-  [DISCONNECTED, 'a refused'],
+  [DISCONNECTED, 'a gets MASTERDOWN'],
 ])('admits no client before it has read the role: %j', (failure, events) => {
   expect(new ScriptedHost().accept('a').reply(failure).takeEvents()).toBe(events);
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { whyNotReady } from '../../../../../src/programs/agent/http/readiness.js';
 import { newMemory } from '../../../../../src/programs/agent/loop/decide/agent.js';
+import type { AgentReport } from '../../../../../src/programs/agent/state/observed-state.js';
 import type { ReadinessKind } from '../../../../../src/programs/agent/state/readiness.js';
 import {
   ME,
@@ -21,6 +22,11 @@ const SWITCHING_OVER: StateOverrides['memory'] = {
   switchover: { current: { cause: 'requested', phase: 'catch-up', since: 0, epoch: 4, elections: 0, pausedAt: 0 } },
 };
 
+const DURABLE = { strict: true, holdsReplies: true };
+const UNSAVED = { ...REPLICA, isOnDisk: false };
+const report = { replication: { lagging: [1] } } as unknown as AgentReport;
+const LAGGING = { member: { ...newMemory().member, report } };
+
 describe('readiness', () => {
   const FENCED = { saved: { ...newMemory().saved, fenced: true } };
   it.each<[ReadinessKind, string, StateOverrides, RegExp | undefined]>([
@@ -33,6 +39,15 @@ describe('readiness', () => {
       /no link to its master 10.0.0.1/,
     ],
     ['redis', 'a replica in a full sync', { info: { ...REPLICA, syncing: true } }, /full sync/],
+    ['redis', 'a strict replica that is writing its first file', { info: UNSAVED, plan: { strict: true } }, /to disk/],
+    ['redis', 'an async replica that is writing its first file', { info: UNSAVED }, undefined],
+    ['redis', 'a durable replica that has caught up', { info: REPLICA, plan: DURABLE }, undefined],
+    [
+      'redis',
+      'a durable replica that is catching up',
+      { info: REPLICA, plan: DURABLE, memory: LAGGING },
+      /exceeds maxLag/,
+    ],
     ['redis', 'a server that is loading', { info: { loading: true } }, /is loading data/],
     ['redis', 'a server that is down', { contact: 'refused' }, /does not reply \(refused\)/],
     ['redis', 'a server whose last reply is old', { infoAt: NOW - 7000 }, /has not replied for 7 s/],

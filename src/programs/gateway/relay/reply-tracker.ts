@@ -1,0 +1,145 @@
+import { type CommandKind, isOrdinary, onlyReads } from './commands.js';
+import { Login } from './login.js';
+import { ValueScanner } from './value-scanner.js';
+import { copyOf } from './wire.js';
+
+const [PLUS, MINUS] = [0x2b, 0x2d];
+/** The errors with which a server refuses a command before it runs. They depend on no data. */
+const REFUSAL =
+  /^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/;
+const MAX_REFUSAL_BYTES = 512;
+/** A client with more unanswered groups of commands is no longer tracked, which bounds the memory for it. */
+const MAX_RUNS = 4096;
+
+/** Consecutive commands that await their replies. Only ordinary commands share a run. */
+interface Run {
+  kind: CommandKind;
+  count: number;
+  readonly args?: readonly string[];
+  readonly edit?: ReplyEditor;
+}
+
+/** Returns the text to send instead of a whole reply. Both have one character for each byte. */
+export type ReplyEditor = (reply: string) => string;
+
+/**
+ * Receives a part of the replies.
+ * @param hasData false if the bytes certainly acknowledge no write and show no data
+ * @param reads the number of replies, if all are complete and belong to commands without an effect. Otherwise 0.
+ */
+export type ReplyReceiver = (bytes: Buffer, hasData: boolean, reads: number) => void;
+
+/** Whether a whole reply is an error with which the server has refused to run the command. */
+export function isRefusal(bytes: Buffer, start: number, end: number): boolean {
+  return (
+    bytes[start] === MINUS && end - start < MAX_REFUSAL_BYTES && REFUSAL.test(bytes.toString('latin1', start, end))
+  );
+}
+
+/**
+ * Matches the replies on a client's own server connection with its requests, and derives the connection's state from
+ * them. A reply that it cannot match counts as data.
+ */
+export class ReplyTracker {
+  readonly login = new Login();
+  /** Whether each request still gets exactly one reply. Once false, it stays false. */
+  isTracking = true;
+  isInTransaction = false;
+  /** Whether the server has accepted a command, which it does only for a client that needs no further login. */
+  hasSucceeded = false;
+  private readonly runs: Run[] = [];
+  private readonly scanner = new ValueScanner();
+  /** The start of a reply that will be edited. */
+  private unedited = '';
+  /** The part of the current chunk that has not been delivered, in the terms of `ReplyReceiver`. */
+  private partStart = 0;
+  private partHasData = false;
+  private partReads = 0;
+
+  constructor(private readonly deliver: ReplyReceiver) {}
+
+  get awaitsReply(): boolean {
+    return this.runs.length > 0;
+  }
+
+  /** Whether the server has finished all commands, and the next one would run at once. */
+  get isIdle(): boolean {
+    return this.isTracking && !this.awaitsReply && !this.isInTransaction;
+  }
+
+  /** Records a request that is being sent. */
+  expect(kind: CommandKind, args?: readonly string[], edit?: ReplyEditor): void {
+    const { runs } = this;
+    if (kind === 'opaque' || kind === 'feed' || runs.length >= MAX_RUNS) this.isTracking = false;
+    if (!this.isTracking) return;
+    const last = runs[runs.length - 1];
+    if (last && isOrdinary(kind) && isOrdinary(last.kind)) {
+      last.count++;
+      if (!onlyReads(kind)) last.kind = 'other';
+    } else runs.push({ kind, count: 1, args, edit });
+  }
+
+  receive(bytes: Buffer, length: number): void {
+    const { runs, scanner } = this;
+    let at = 0;
+    for (let run = runs[0]; run && at < length; run = runs[0]) {
+      const start = at;
+      const isStart = scanner.isAtBoundary;
+      const end = scanner.next(bytes, start, length);
+      at = end < 0 ? length : end;
+      if (isStart) this.observe(run, bytes[start] === MINUS);
+      if (end >= 0 && --run.count === 0) runs.shift();
+      if (run.edit) this.edit(run.edit, bytes, start, at);
+      else if (isStart && end >= 0) this.addReply(run.kind, bytes, start, end);
+      else this.addData();
+    }
+    if (at < length) {
+      this.isTracking = false;
+      this.hasSucceeded ||= bytes[at] !== MINUS;
+      this.addData();
+    }
+    this.deliverPart(bytes, length);
+    this.partStart = 0;
+  }
+
+  private addReply(kind: CommandKind, bytes: Buffer, start: number, end: number): void {
+    this.partHasData ||= !this.isWithoutData(kind, bytes, start, end);
+    this.partReads += onlyReads(kind) && !this.isInTransaction ? 1 : -Infinity;
+  }
+
+  private addData(): void {
+    this.partHasData = true;
+    this.partReads = -Infinity;
+  }
+
+  private deliverPart(bytes: Buffer, end: number): void {
+    const { partStart, partHasData, partReads } = this;
+    if (end > partStart) this.deliver(copyOf(bytes, partStart, end), partHasData, Math.max(partReads, 0));
+    this.partHasData = false;
+    this.partReads = 0;
+  }
+
+  private edit(editor: ReplyEditor, bytes: Buffer, start: number, end: number): void {
+    this.deliverPart(bytes, start);
+    this.partStart = end;
+    this.unedited += bytes.toString('latin1', start, end);
+    if (!this.scanner.isAtBoundary) return;
+    this.deliver(Buffer.from(editor(this.unedited), 'latin1'), true, 0);
+    this.unedited = '';
+  }
+
+  private observe({ kind, args = [] }: Run, isError: boolean): void {
+    // A transaction only queues the command, so the reply does not show what becomes of it.
+    if (kind === 'login' && !this.isInTransaction) this.login.update(args, isError);
+    else if (!isError && (kind === 'login' || kind === 'stateful')) this.login.makeUnique();
+    if (isError) return;
+    this.hasSucceeded = true;
+    if (kind === 'multi' || kind === 'exec') this.isInTransaction = kind === 'multi';
+  }
+
+  private isWithoutData(kind: CommandKind, bytes: Buffer, start: number, end: number): boolean {
+    if (bytes[start] !== PLUS) return isRefusal(bytes, start, end);
+    if (kind === 'control') return bytes.toString('latin1', start, end) === '+PONG\r\n';
+    return kind === 'multi' || (this.isInTransaction && bytes.toString('latin1', start, end) === '+QUEUED\r\n');
+  }
+}

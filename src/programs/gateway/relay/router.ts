@@ -1,0 +1,195 @@
+import { type CommandKind, isOrdinary, kindOf, touchesData } from './commands.js';
+import { type RelayPorts, withPublishedPorts } from './published-ports.js';
+import { isRefusal, type ReplyEditor, type ReplyReceiver, ReplyTracker } from './reply-tracker.js';
+import { INCOMPLETE, Request } from './request.js';
+import { MAX_SHARED_REQUEST_BYTES, type SharedConnections, type Sharer } from './shared-connections.js';
+import { ValueScanner } from './value-scanner.js';
+
+/** After a pipeline or a large reply, this many commands use the client's own connection, because more are likely. */
+const OWN_AFTER_PIPELINE = 16;
+const OWN_AFTER_LARGE_REPLY = 1000;
+const LARGE_REPLY_BYTES = 4096;
+
+/** Each scan is finished before the next one starts, so all sessions use one object. */
+const request = new Request();
+
+export interface RouterServices {
+  readonly shared: SharedConnections;
+  readonly ports: RelayPorts;
+  /**
+   * Runs `WAIT` or `WAITAOF` for everything that the server has written so far.
+   * @param done gets the number of replicas, or Infinity if all have the writes
+   */
+  countReplicas(args: readonly string[], done: (replicas: number) => void): void;
+}
+
+/** The session of a router. */
+export interface RouterSession {
+  /** Whether commands that touch data may be sent. All their replies are then held. */
+  readonly isAdmitted: boolean;
+  requestAdmission(): void;
+  /** Ends the admission, unless replies are held. */
+  leave(): void;
+  /** Sends bytes on the client's own server connection. */
+  send(bytes: Buffer, end: number): void;
+  readonly deliver: ReplyReceiver;
+  /** Called when `route()` can take more bytes. */
+  resume(): void;
+  /** Called if the outcome of a command is unknown. */
+  abort(): void;
+}
+
+/**
+ * Chooses the server connection for each request of one client.
+ *
+ * Only a simple command without any other in flight uses a shared connection, and the next one waits for its reply. The
+ * server therefore runs a client's commands in their order.
+ */
+export class Router implements Sharer {
+  readonly replies: ReplyTracker;
+  /** The command that is on a shared connection. */
+  private sharedRequest?: Buffer;
+  private sharedKind: 'lookup' | 'update' = 'lookup';
+  /** The number of commands that must use the client's own connection before another one is shared. */
+  private ownCommands = 0;
+  /** Finds the end of a request that is forwarded in parts. */
+  private largeRequest?: ValueScanner;
+  /** The most replicas that are known to have the client's shared updates, which its own connection knows nothing of. */
+  private replicasOfUpdates = Infinity;
+  private counting?: 'running' | 'done';
+
+  constructor(
+    private readonly session: RouterSession,
+    private readonly services: RouterServices,
+  ) {
+    this.replies = new ReplyTracker(session.deliver);
+  }
+
+  /** Whether the router takes no bytes until it calls `resume()`. */
+  get isWaiting(): boolean {
+    return this.sharedRequest !== undefined || this.counting === 'running';
+  }
+
+  /** Makes the next command use the client's own connection, so that the server does not take that one for idle. */
+  tick(): void {
+    this.ownCommands ||= 1;
+  }
+
+  /**
+   * Sends as many requests as possible, and returns the number of bytes that it has taken.
+   * @param maxBuffered the size from which an incomplete request is forwarded in parts
+   */
+  route(bytes: Buffer, maxBuffered: number): number {
+    const { session, replies } = this;
+    if (this.isWaiting) {
+      this.ownCommands = Math.max(this.ownCommands, OWN_AFTER_PIPELINE);
+      return 0;
+    }
+    let at = 0;
+    while (at < bytes.length) {
+      if (session.isAdmitted && !replies.isTracking) at = bytes.length;
+      else if (this.largeRequest) at = this.skipLargeRequest(this.largeRequest, bytes, at);
+      else {
+        const end = request.scan(bytes, at);
+        const kind = this.forwardableKind(end, maxBuffered);
+        if (!kind) break;
+        if (at === 0 && end === bytes.length && this.share(kind, bytes)) return end;
+        this.expect(kind);
+        if (end >= 0) at = end;
+        else this.largeRequest = new ValueScanner();
+      }
+    }
+    if (at > 0) session.send(bytes, at);
+    return at;
+  }
+
+  sharedReply(reply: Buffer | undefined): void {
+    const { session, sharedKind } = this;
+    const sent = this.sharedRequest as Buffer;
+    this.sharedRequest = undefined;
+    if (!reply || reply.length > LARGE_REPLY_BYTES) this.ownCommands = OWN_AFTER_LARGE_REPLY;
+    if (reply) session.deliver(reply, !isRefusal(reply, 0, reply.length), sharedKind === 'lookup' ? 1 : 0);
+    else if (sharedKind === 'lookup') {
+      this.replies.expect(sharedKind);
+      session.send(sent, sent.length);
+    } else session.abort();
+    session.resume();
+  }
+
+  /** Returns the kind of the scanned request, or undefined if it must wait. */
+  private forwardableKind(end: number, maxBuffered: number): CommandKind | undefined {
+    if (end === INCOMPLETE && request.minSize <= maxBuffered) return undefined;
+    const kind = end >= 0 ? kindOf(request) : kindOfFragment(end);
+    if (this.session.isAdmitted) return kind === 'wait' && this.startsCounting() ? undefined : kind;
+    if (!touchesData(kind)) return kind;
+    this.session.requestAdmission();
+    return undefined;
+  }
+
+  private skipLargeRequest(scanner: ValueScanner, bytes: Buffer, start: number): number {
+    const end = scanner.next(bytes, start, bytes.length);
+    if (end < 0) return bytes.length;
+    this.largeRequest = undefined;
+    return end;
+  }
+
+  private share(kind: CommandKind, bytes: Buffer): boolean {
+    const { replies } = this;
+    if ((kind !== 'lookup' && kind !== 'update') || this.ownCommands > 0) return false;
+    if (!replies.isIdle || !replies.hasSucceeded || request.isInline || bytes.length > MAX_SHARED_REQUEST_BYTES)
+      return false;
+    const { setup } = replies.login;
+    const outcome = setup && this.services.shared.send(this, setup, kind, bytes);
+    if (outcome === 'denied') replies.login.makeUnique();
+    if (outcome !== 'sent') return false;
+    this.sharedRequest = bytes;
+    this.sharedKind = kind;
+    if (kind === 'update') this.replicasOfUpdates = 0;
+    return true;
+  }
+
+  /** Before a `WAIT`, counts the replicas that have the client's shared updates. Returns whether that takes time. */
+  private startsCounting(): boolean {
+    this.replies.login.makeUnique();
+    if (this.replicasOfUpdates === Infinity || this.counting === 'done') return false;
+    this.counting = 'running';
+    this.services.countReplicas(request.texts(), (replicas) => {
+      this.replicasOfUpdates = replicas;
+      this.counting = 'done';
+      this.session.resume();
+    });
+    return true;
+  }
+
+  private expect(kind: CommandKind): void {
+    const { replies } = this;
+    if (this.ownCommands > 0) this.ownCommands--;
+    if (kind === 'feed' && replies.isIdle) this.session.leave();
+    replies.expect(kind, kind === 'login' ? request.texts() : undefined, this.editorOf(kind));
+  }
+
+  private editorOf(kind: CommandKind): ReplyEditor | undefined {
+    const { ports } = this.services;
+    if (kind === 'discovery')
+      return (reply) => withPublishedPorts(reply, ports, this.replies.login.isMember ? ports.master : ports.read);
+    if (kind !== 'wait') return undefined;
+    const most = this.replicasOfUpdates;
+    this.counting = undefined;
+    return (reply) => reply.replace(/(?<=:)\d+(?=\r\n$)/, (count) => `${Math.min(Number(count), most)}`);
+  }
+}
+
+/** Returns the kind of a request that is irregular, or too large to be buffered. */
+function kindOfFragment(result: number): CommandKind {
+  return result === INCOMPLETE && request.count > 0 && isOrdinary(kindOf(request)) ? 'other' : 'opaque';
+}
+
+/** Returns the number of replies that a client expects for these bytes, as far as that is certain, and at least 1. */
+export function countRequests(bytes: Buffer): number {
+  let count = 0;
+  for (let at = 0; at >= 0 && at < bytes.length; ) {
+    at = request.scan(bytes, at);
+    if (at >= 0) count++;
+  }
+  return Math.max(count, 1);
+}

@@ -1,0 +1,134 @@
+// The relay's sockets, and their memory budget.
+
+import { writeSync } from 'node:fs';
+import type { OnReadOpts, Socket } from 'node:net';
+import { descriptorOf, tcpSocketOf } from './read-buffer.js';
+
+/** All sockets read into this buffer. Copying the data out of it is cheaper than allocating a buffer for each read. */
+const READ_BUFFER = Buffer.allocUnsafeSlow(64 * 1024);
+/** A socket with no buffered data can always read this much, so other clients can never block it. */
+export const SMALL_READ_BYTES = 2048;
+const SMALL_READ = READ_BUFFER.subarray(0, SMALL_READ_BYTES);
+const MAX_SOCKET_BYTES = 1024 * 1024;
+/** The share of the free budget that one socket may use. Clients that do not read therefore leave some for others. */
+const FREE_SHARE = 1 / 8;
+/** The least that a queued write counts, because a small buffer keeps a whole block of Node's pool alive. */
+const QUEUED_WRITE_BYTES = 2048;
+const MAX_QUEUED_BYTES = 16 * 1024;
+
+/** The bytes that the buffers of all sessions may use together, not counting one small read for each socket. */
+export class BufferBudget {
+  used = 0;
+
+  constructor(private readonly limit: number) {}
+
+  /** The bytes that one socket may buffer now. */
+  get allowance(): number {
+    return Math.min(MAX_SOCKET_BYTES, Math.floor((this.limit - this.used) * FREE_SHARE));
+  }
+}
+
+export interface WireHandlers {
+  /** `bytes` is valid only during the call. */
+  data(bytes: Buffer, length: number): void;
+  /** Called when the queue of writes has become shorter. */
+  drained(): void;
+}
+
+/** Opens a socket. A socket that cannot use `onread`, such as one with TLS, ignores it. */
+export type SocketOpener = (onread: OnReadOpts) => Socket;
+
+/**
+ * A socket that reads and queues within a budget. The size of a read must be chosen before its data arrives, and thousands
+ * of sockets can receive data at once. So reads are small, and a larger one is reserved only if more data is likely.
+ */
+export class Wire {
+  readonly socket: Socket;
+  /** The cost of the writes that the kernel has not accepted yet. */
+  queued = 0;
+  /** Whether a write has shown that the peer has closed the connection. */
+  isBroken = false;
+  private descriptor?: number;
+  private reserved = 0;
+  private isPaused = false;
+
+  /** @param readsAll whether every read may be large, which suits a socket that many clients share */
+  constructor(
+    private readonly budget: BufferBudget,
+    open: SocketOpener,
+    private readonly handlers: WireHandlers,
+    readsAll = false,
+  ) {
+    const small = readsAll ? READ_BUFFER : SMALL_READ;
+    this.socket = open({
+      buffer: () => (this.reserved > 0 ? READ_BUFFER.subarray(0, this.reserved) : small),
+      callback: (length, buffer) => {
+        this.reserve(0);
+        handlers.data(READ_BUFFER, length);
+        if (length === buffer.length && !this.isPaused) this.reserve(Math.min(budget.allowance, READ_BUFFER.length));
+        return true;
+      },
+    });
+    this.socket.on('data', (chunk: Buffer) => handlers.data(chunk, chunk.length)).on('error', () => {});
+    this.socket.once('close', () => this.reserve(0)).resume();
+  }
+
+  /** Whether the sender should stop until `drained` is called. */
+  get isBlocked(): boolean {
+    return this.queued > MAX_QUEUED_BYTES;
+  }
+
+  pause(mustPause: boolean): void {
+    if (mustPause === this.isPaused) return;
+    this.isPaused = mustPause;
+    if (mustPause) this.socket.pause();
+    else this.socket.resume();
+  }
+
+  /**
+   * Sends a part of `bytes`, which must not change afterwards. A failed write leaves the socket open, so that the peer's last
+   * error can still be read.
+   */
+  write(bytes: Buffer, start = 0, end = bytes.length): void {
+    const { socket } = this;
+    // The descriptor of a destroyed socket may already belong to another client.
+    if (!socket.writable || this.isBroken) return;
+    this.descriptor ??= descriptorOf(socket);
+    let sent = start;
+    // Bypassing the stream saves a fifth of the relay's CPU time.
+    if (this.descriptor >= 0 && this.queued === 0) {
+      try {
+        sent += writeSync(this.descriptor, bytes, start, end - start);
+      } catch (error) {
+        this.isBroken = (error as NodeJS.ErrnoException).code !== 'EAGAIN';
+      }
+    }
+    if (sent === end || this.isBroken) return;
+    const cost = Math.max(end - sent, QUEUED_WRITE_BYTES);
+    this.queued += cost;
+    this.budget.used += cost;
+    socket.write(bytes.subarray(sent, end), () => {
+      this.queued -= cost;
+      this.budget.used -= cost;
+      this.handlers.drained();
+    });
+  }
+
+  /** Closes a TCP connection. If its peer does not read, a reset also frees the kernel's buffers. */
+  reset(): void {
+    if (this.queued > 0 && !this.socket.destroyed) tcpSocketOf(this.socket).resetAndDestroy();
+    this.socket.destroy();
+  }
+
+  private reserve(bytes: number): void {
+    const reserved = bytes > SMALL_READ_BYTES ? bytes : 0;
+    this.budget.used += reserved - this.reserved;
+    this.reserved = reserved;
+  }
+}
+
+export function copyOf(bytes: Buffer, start: number, end: number): Buffer {
+  const copy = Buffer.allocUnsafe(end - start);
+  bytes.copy(copy, 0, start, end);
+  return copy;
+}
