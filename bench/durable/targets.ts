@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
-import { REDIS_PORT, RELAY_MASTER_PORT } from '../../src/contract/ports.js';
+import { REDIS_PORT } from '../../src/contract/ports.js';
 import type { Endpoint } from '../../src/redis/endpoint.js';
 import { synthesizeWith } from '../../test/support/checkout.js';
 import { freePort } from '../../test/support/free-port.js';
@@ -55,7 +55,7 @@ export async function startTopology(checkout: string, profile: string, engine: s
   await machines.start({ faultyDisks: false });
   await rehearsal.healthy();
   const { addressOf, password } = rehearsal.endpoints;
-  const port = profile === 'durable' ? RELAY_MASTER_PORT : REDIS_PORT;
+  const port = REDIS_PORT;
   const links = rehearsal.servers.map((to) => ({ from: rehearsal.servers.filter((pod) => pod !== to), to }));
   let link: { readonly roundTripMs: number; readonly remove?: () => Promise<void> } = { roundTripMs: 0 };
   return {

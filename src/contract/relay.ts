@@ -36,19 +36,6 @@ export const REFUSAL_HEARTBEAT = '!';
 /** A gateway counts as hung after this many milliseconds without a heartbeat. */
 export const GATEWAY_SILENCE_MS = 3500;
 
-/**
- * The prefix of the loopback addresses from which the relay (the durable profile's proxy) connects to its server.
- *
- * The server must not listen on these addresses. If a replica connects through the relay, the master lists it under one
- * of them. Sentinel would then reach the master at the replica's address, and make it replicate from itself.
- */
-export const RELAY_SOURCE_PREFIX = '127.0.2.';
-
-/** Whether the durable profile's proxy (the relay) connects to its server from `address`, which may have a port. */
-export function isRelaySource(address: string): boolean {
-  return address.replace(/^::ffff:/, '').startsWith(RELAY_SOURCE_PREFIX);
-}
-
 /** The reasons for which the durable profile's proxy closes a client's connection without sending pending replies. */
 export const CLOSE_REASONS = [
   'unconfirmed',

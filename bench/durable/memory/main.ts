@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { signalAll } from '../../../src/cli/rehearse/processes.js';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { RELAY_MASTER_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
+import { REDIS_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
 import { storeSwitchoverRequest } from '../../../src/programs/agent/election/switchover-request.js';
 import { ask } from '../../../src/redis/connection.js';
 import { describe } from '../../../src/redis/outcome.js';
@@ -56,7 +56,7 @@ async function connectBriefly({ endpoints: { addressOf, password } }: Rehearsal,
   };
   await Promise.all(
     Array.from({ length: PARALLEL_CONNECTIONS }, (_, index) =>
-      index % 2 ? send(RELAY_MASTER_PORT, 'GET', 'key') : send(SENTINEL_PORT, 'SENTINEL', 'MASTERS'),
+      index % 2 ? send(REDIS_PORT, 'GET', 'key') : send(SENTINEL_PORT, 'SENTINEL', 'MASTERS'),
     ),
   );
 }

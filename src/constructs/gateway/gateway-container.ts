@@ -30,10 +30,12 @@ export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): C
     NAMESPACE_VARIABLE,
     ...variables({
       BIND: '*',
-      LOCAL: '127.0.0.1',
       RUN_DIR,
       HOLDS_REPLIES: holdsReplies ? 'yes' : 'no',
-      ...(holdsReplies && { RELAY_BUFFER_BYTES: relayBufferBytes(bytes(resources.gateway.limits.memory)) }),
+      ...(holdsReplies && {
+        RELAY_BUFFER_BYTES: relayBufferBytes(bytes(resources.gateway.limits.memory)),
+        RELAY_CONNECTIONS: connectionLimits(props).relay,
+      }),
       ...(facts.tls && { TLS_CLIENTS: facts.tls.clients }),
       ...(facts.tls?.transition && { TLS_TRANSITION: facts.tls.transition }),
       ...(hasSentinel && frontVariables(props)),
@@ -65,9 +67,8 @@ export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): C
 
 function frontVariables(props: MemberPodProps) {
   const { external, facts } = props;
-  const limits = frontConnectionLimits(props);
+  const limits = connectionLimits(props);
   return {
-    SENTINEL_PORT: facts.sentinelPort,
     SERVERS: hosts(facts.servers, facts.clusterDomain),
     SENTINELS: hosts(facts.sentinels, facts.clusterDomain),
     FRONT_CONNECTIONS: limits.internal,
@@ -84,7 +85,11 @@ function frontVariables(props: MemberPodProps) {
  */
 const BASE_BYTES = 64 * MIB;
 /** The memory for one subscribed client and its connection to Sentinel. Measured: 14 KiB, and 32 KiB with TLS. */
-const CONNECTION_BYTES = { plain: 16 * KIB, tls: 48 * KIB };
+const FRONT_CLIENT_BYTES = { plain: 16 * KIB, tls: 48 * KIB };
+/** The memory for one client of the relay, and for its connection to the server. */
+const RELAY_CLIENT_BYTES = { plain: 24 * KIB, tls: 100 * KIB };
+/** The largest share of the memory for clients that the Sentinel proxies get beside a relay. */
+const FRONT_SHARE = 0.4;
 /** The connections of a Sentinel that stay free for the agents and the other Sentinels. */
 const MEMBER_CONNECTIONS = 64;
 
@@ -109,18 +114,21 @@ function relayBufferBytes(gatewayMemory: number): number {
 }
 
 /**
- * Returns the connection limits of the gateway's Sentinel proxies (fronts), for in-cluster and for external clients.
- * External clients get at most half of Sentinel's `maxclients`, so that they cannot lock out the other Sentinels or
- * in-cluster clients.
+ * Returns the connection limits of the relay and of the Sentinel proxies (fronts) for in-cluster and external clients.
+ * External clients get at most half of Sentinel's `maxclients`, so that they cannot lock out in-cluster clients.
  */
-function frontConnectionLimits({ resources, external, facts: { holdsReplies, tls } }: MemberPodProps) {
-  // The relay gets half of the memory.
-  const spareBytes = (bytes(resources.gateway.limits.memory) - BASE_BYTES) / (holdsReplies ? 2 : 1);
-  const affordable = spareBytes / CONNECTION_BYTES[tls ? 'tls' : 'plain'];
+function connectionLimits({ resources, external: hasExternal, facts: { holdsReplies, tls } }: MemberPodProps) {
+  const kind = tls ? 'tls' : 'plain';
+  const memory = bytes(resources.gateway.limits.memory);
+  const spareBytes = memory - BASE_BYTES - (holdsReplies ? relayBufferBytes(memory) : 0);
   const maxClients = sentinelMaxClients(bytes(resources.sentinel.limits.memory));
-  const internal = holdsReplies ? Math.min(affordable * (external ? 3 / 4 : 1), maxClients - MEMBER_CONNECTIONS) : 0;
+  // Sentinel's own limit applies to both fronts together.
+  const fronts = Math.min((spareBytes * (holdsReplies ? FRONT_SHARE : 1)) / FRONT_CLIENT_BYTES[kind], maxClients);
+  const isShared = hasExternal && holdsReplies && fronts < maxClients;
+  const external = Math.min(isShared ? fronts / 3 : fronts, maxClients / 2);
   return {
-    internal: Math.floor(Math.max(internal, 1)),
-    external: Math.floor(Math.min(affordable - internal, maxClients / 2)),
+    internal: Math.floor(Math.min(isShared ? fronts - external : fronts, maxClients - MEMBER_CONNECTIONS)),
+    external: Math.floor(external),
+    relay: Math.floor((spareBytes - fronts * FRONT_CLIENT_BYTES[kind]) / RELAY_CLIENT_BYTES[kind]),
   };
 }

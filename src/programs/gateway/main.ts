@@ -7,6 +7,7 @@ import {
   DRAIN_PATH,
   GATEWAY_HEARTBEAT_MS,
   GATEWAY_HEARTBEAT_PATH,
+  REFUSAL_HEARTBEAT,
   RELAY_ACCESS_FILE,
   SERVER_SOCKET_FILE,
 } from '../../contract/relay.js';
@@ -14,7 +15,7 @@ import { type HttpExchange, type HttpHandler, metricsReply, probeReply, serveHtt
 import { createLogger } from '../runtime/log.js';
 import { renderMetrics } from '../runtime/metrics.js';
 import { terminatorOptions } from './certificate.js';
-import { frontMetrics, startFronts } from './front/fronts.js';
+import { frontMetrics, refusedBy, startFronts } from './front/fronts.js';
 import { type RelaySettings, startRelay } from './relay/start.js';
 import { type GatewaySettings, readSettings } from './settings.js';
 
@@ -27,7 +28,8 @@ async function main(): Promise<void> {
   const metrics = () => [...frontMetrics(fronts), ...(relay?.metrics() ?? [])];
   const post: HttpHandler = (exchange) => {
     if (relay && exchange.path === DRAIN_PATH) return relay.drain().then(() => ({ status: 200, body: 'drained' }));
-    if (relay && exchange.path === GATEWAY_HEARTBEAT_PATH) return sendHeartbeats(exchange);
+    if (relay && exchange.path === GATEWAY_HEARTBEAT_PATH)
+      return sendHeartbeats(exchange, () => relay.refused() + refusedBy(fronts));
     return { status: 404, body: 'not found' };
   };
   await serveHttp({
@@ -41,8 +43,12 @@ async function main(): Promise<void> {
   });
 }
 
-function sendHeartbeats({ response }: HttpExchange): undefined {
-  const timer = setInterval(() => response.write('.'), GATEWAY_HEARTBEAT_MS);
+function sendHeartbeats({ response }: HttpExchange, refused: () => number): undefined {
+  let reported = refused();
+  const timer = setInterval(() => {
+    response.write(refused() > reported ? REFUSAL_HEARTBEAT : '.');
+    reported = refused();
+  }, GATEWAY_HEARTBEAT_MS);
   response.once('close', () => clearInterval(timer)).write('.');
 }
 

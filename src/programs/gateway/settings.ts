@@ -4,8 +4,6 @@ import { type Environment, type EnvironmentReader, readEnvironment } from '../ru
 export interface GatewaySettings {
   /** The address to listen on. Undefined means all addresses. */
   readonly bind?: string;
-  /** The address at which the pod's own server and Sentinel are reached. */
-  readonly local: string;
   readonly runDir: string;
   /** Whether the gateway holds replies until replicas have confirmed them, which it does in the `durable` profile. */
   readonly holdsReplies: boolean;
@@ -19,8 +17,6 @@ export interface GatewaySettings {
 }
 
 export interface FrontSettings {
-  /** The port on which the pod's Sentinel listens, behind the proxy. */
-  readonly sentinelPort: number;
   readonly maxConnections: number;
   /** The hostnames of the Services of all servers and Sentinels, by ordinal. */
   readonly members: MemberAddresses;
@@ -37,13 +33,12 @@ export function readSettings(environment: Environment): GatewaySettings {
     const holdsReplies = read.oneOf('HOLDS_REPLIES', ['yes', 'no']) === 'yes';
     return {
       bind: bind === '*' ? undefined : bind,
-      local: read.text('LOCAL'),
       runDir: read.path('RUN_DIR'),
       holdsReplies,
       bufferBytes: holdsReplies ? read.number('RELAY_BUFFER_BYTES', 1) : 0,
       relayConnections: holdsReplies ? read.number('RELAY_CONNECTIONS', 1) : 0,
       tls: read.has('TLS_CLIENTS') ? readTls(read) : undefined,
-      front: read.has('SENTINEL_PORT') ? readFront(read) : undefined,
+      front: read.has('SENTINELS') ? readFront(read) : undefined,
     };
   });
 }
@@ -57,7 +52,6 @@ function readTls(read: EnvironmentReader): GatewaySettings['tls'] {
 
 function readFront(read: EnvironmentReader): FrontSettings {
   return {
-    sentinelPort: read.port('SENTINEL_PORT'),
     maxConnections: read.number('FRONT_CONNECTIONS', 1),
     members: { servers: read.hosts('SERVERS'), sentinels: read.hosts('SENTINELS') },
     external: read.has('EXTERNAL_HOST')

@@ -1,13 +1,20 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { MEMBER_REDIS_PORT, MEMBER_SENTINEL_PORT, REDIS_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
+import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import {
+  AGENT_PORT,
+  MEMBER_REDIS_PORT,
+  MEMBER_SENTINEL_PORT,
+  REDIS_PORT,
+  SENTINEL_PORT,
+} from '../../../src/contract/ports.js';
 import { Profile } from '../../../src/index.js';
 import { prepareCliLogin } from '../../../src/programs/agent/commands/cli-login.js';
 import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
 import { ask } from '../../../src/redis/connection.js';
 import { canDropPackets, RehearsalNetwork } from '../../support/rehearsal-network.js';
+import { closeAfterTest } from '../../support/test-cleanup.js';
 import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal, objectsOf, rehearsed } from './support/rehearsed.js';
 
@@ -32,6 +39,29 @@ it.runIf(canDropPackets())('loses no write to port 6379 or from cli while the ma
   network.drop({ from: replicas, to: master }, ...replicas.map((to) => ({ from: [master], to })));
   await Promise.all(ports.map((port, client) => write(port, `during:${client}`)));
   expect(await rehearsal.view.redis(await rehearsal.masterOtherThan(master), 'EXISTS', ...keys)).toBe(keys.length);
+});
+
+it('reports clients that a full gateway refuses, for the server and for Sentinel', { tags: 'long' }, async () => {
+  const small = JSON.stringify(objectsOf({ profile: Profile.DURABLE })).replace(
+    /(_CONNECTIONS","value":)"\d+"/g,
+    '$1"20"',
+  );
+  const rehearsal = await Rehearsal.create(JSON.parse(small));
+  closeAfterTest(rehearsal);
+  rehearsal.start();
+  await rehearsal.healthy();
+  const limits = [
+    ['cache-0', 6379, 'connection-limit'],
+    ['cache-1', 26379, 'sentinel-connection-limit'],
+  ] as const;
+  for (const [pod, port, logged] of limits) {
+    const host = rehearsal.endpoints.addressOf(pod);
+    const sockets = Array.from({ length: 21 }, () => connect({ host, port }).on('error', () => {}));
+    onTestFinished(() => sockets.forEach((socket) => void socket.destroy()));
+    const conditions = async () => (await fetch(`http://${host}:${AGENT_PORT}/status?refresh`)).text();
+    await expect.poll(conditions, { timeout: 15_000 }).toMatch(/ClientsDisconnected.*gateway-limit/s);
+    expect(rehearsal.log(pod, 'gateway')).toContain(`"${logged}"`);
+  }
 });
 
 /** Routes the members' ports of an `async` pod as its Service does. Returns a function that stops the routing. */

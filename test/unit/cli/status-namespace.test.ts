@@ -29,7 +29,10 @@ describe('refused pods', () => {
   };
 
   test.each([
-    [RATIO, "Raise `resources.agent.requests.memory` and `resources.gateway.requests.memory` to at least the container's limit divided by 2."],
+    [
+      RATIO,
+      "Raise `resources.agent.requests.memory` and `resources.gateway.requests.memory` to at least the container's limit divided by 2.",
+    ],
     [RATIO.replace('is 2', 'is 1500m'), 'and `resources.sentinel.requests.memory` to'],
     ['maximum memory usage per Container is 512Mi, but limit is 1Gi', 'Lower `memory` to at most 512Mi.'],
     ['minimum cpu usage per Container is 100m, but request is 50m', '`resources.agent.requests.cpu`'],

@@ -172,7 +172,9 @@ describe('haproxy.cfg', () => {
     expect(section('global')).toContain('lua-load follow.lua');
     for (const backend of ['master', 'read', 'reported']) {
       const port = backend === 'read' ? 6381 : 6379;
-      expect(servers(backend)).toEqual([0, 1, 2].map((i) => `server cache-${i} "\${SERVER_${i}}:${port}" init-addr none`));
+      expect(servers(backend)).toEqual(
+        [0, 1, 2].map((i) => `server cache-${i} "\${SERVER_${i}}:${port}" init-addr none`),
+      );
       expect(section(`backend ${backend}`).join()).toContain(
         'default-server disabled on-marked-down shutdown-sessions',
       );

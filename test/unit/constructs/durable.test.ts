@@ -83,14 +83,17 @@ describe('the durable profile', () => {
     ['TLS', { tls: Tls.fromSecret() }],
     [
       'TLS and external clients',
-      { tls: Tls.fromSecret(), network: Network.open(), access: { external: { host: 'example.com', firstPort: 30100 } } },
+      {
+        tls: Tls.fromSecret(),
+        network: Network.open(),
+        access: { external: { host: 'example.com', firstPort: 30100 } },
+      },
     ],
-  ])('admits 4,000 clients to each Sentinel with %s', (_, props) => {
+  ])('admits 4,000 clients to each server and Sentinel with %s', (_, props) => {
     const { initContainers } = durable(props).one('StatefulSet').spec.template.spec;
     const { env } = initContainers.find(({ name }: PlainObject) => name === 'gateway');
-    expect(Number(env.find(({ name }: PlainObject) => name === 'FRONT_CONNECTIONS').value)).toBeGreaterThanOrEqual(
-      4000,
-    );
+    for (const limit of ['FRONT_CONNECTIONS', 'RELAY_CONNECTIONS'])
+      expect(Number(env.find(({ name }: PlainObject) => name === limit).value), limit).toBeGreaterThanOrEqual(4000);
   });
 
   it('points the proxies and the sidecar to the relay', () => {

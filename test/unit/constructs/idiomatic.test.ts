@@ -3,7 +3,14 @@ import * as oldest from 'cdk8s-plus-27';
 import * as newest from 'cdk8s-plus-34';
 import { Construct } from 'constructs';
 import { describe, expect, test } from 'vitest';
-import { MASTER_PROXY_PORT, MEMBER_REDIS_PORT, REDIS_PORT, RELAY_READ_PORT, ROLE_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
+import {
+  MASTER_PROXY_PORT,
+  MEMBER_REDIS_PORT,
+  REDIS_PORT,
+  RELAY_READ_PORT,
+  ROLE_PORT,
+  SENTINEL_PORT,
+} from '../../../src/contract/ports.js';
 import {
   Auth,
   Network,

@@ -34,9 +34,8 @@ export interface ResourceOptions {
   readonly agent?: ContainerResourceOptions;
   /**
    * Resources of the gateway's container, which exists with the `durable` profile or with `access.external`. Its memory
-   * must be at least 160Mi. The memory also determines how many clients can connect to each Sentinel through the
-   * gateway.
-   * @default - 100m CPU, and a memory request of 96Mi with a limit of 256Mi. With `tls`, the limit is 768Mi
+   * must be at least 160Mi. The memory also determines how many clients can connect through the gateway.
+   * @default - 100m CPU, and a memory request of 96Mi with a limit of 384Mi. With `tls`, the limit is 768Mi
    */
   readonly gateway?: ContainerResourceOptions;
   /** Resources of each exporter's container. @default { cpu: '10m', memory: Size.mebibytes(64) } */
@@ -155,7 +154,7 @@ const PROXYING_AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, cpu: '200m' };
  * The gateway's default resources. The request covers a few hundred clients, and the limit at least 4,000.
  * gateway/gateway-container.ts derives its connection limits from the limit.
  */
-const GATEWAY_DEFAULTS = { cpu: '100m', memory: Size.mebibytes(256), memoryRequest: Size.mebibytes(96) };
+const GATEWAY_DEFAULTS = { cpu: '100m', memory: Size.mebibytes(384), memoryRequest: Size.mebibytes(96) };
 /** The gateway's default resources with TLS, whose state it holds for each client. */
 const TLS_GATEWAY_DEFAULTS = { ...GATEWAY_DEFAULTS, memory: Size.mebibytes(768) };
 

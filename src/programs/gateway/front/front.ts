@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { connect, createServer, type NetConnectOpts, type Server, type Socket } from 'node:net';
+import type { TlsListenerOptions } from '../certificate.js';
 import { type AddressMapper, ReplyRewriter, rewriteAddresses } from './reply-rewriter.js';
-import { TlsTerminator, type TlsTerminatorOptions } from './tls-terminator.js';
+import { TlsTerminator } from './tls-terminator.js';
 
 export interface FrontOptions {
   readonly port: number;
@@ -25,7 +26,7 @@ export interface FrontOptions {
    * The TLS settings for client connections.
    * @default - plain text only
    */
-  readonly tls?: TlsTerminatorOptions & { readonly acceptsPlainText: boolean };
+  readonly tls?: TlsListenerOptions;
   /**
    * How long a new connection may take to send its first byte or to finish its TLS handshake, in ms. After that, it is
    * closed.

@@ -5,7 +5,7 @@ import { EXTERNAL_FRONT_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
 import { createLogger, type Logger } from '../../runtime/log.js';
 import { readSavedAddresses } from '../../runtime/member-addresses.js';
 import { counter, gauge, type MetricFamily, type MetricSample } from '../../runtime/metrics.js';
-import { certificateReader } from '../certificate.js';
+import { terminatorOptions } from '../certificate.js';
 import type { GatewaySettings } from '../settings.js';
 import { Front, type FrontOptions, type LimitReason } from './front.js';
 import { toExternal, toRelay, toRelayByName } from './reply-rewriter.js';
@@ -35,11 +35,7 @@ export async function startFronts(
   const common = {
     host,
     sentinel: { path: join(runDir, SENTINEL_SOCKET_FILE) },
-    tls: settings.tls && {
-      certificate: certificateReader(runDir),
-      requiresClientCertificate: settings.tls.clients === 'required',
-      acceptsPlainText: settings.tls.transition !== undefined,
-    },
+    tls: settings.tls && terminatorOptions(settings.tls, runDir),
   };
   const resolved = () => {
     const addresses = readSavedAddresses({ ...members, runDir });
@@ -77,6 +73,11 @@ function limitLogger(log: Logger<LogEvent>, clients: Clients, maxConnections: nu
     loggedAt.set(reason, now);
     log({ event: `sentinel-${reason}`, message: messages[reason] });
   };
+}
+
+/** Returns the number of clients that the connection limits have refused. */
+export function refusedBy(fronts: Fronts): number {
+  return [...fronts.values()].reduce((sum, { dropped }) => sum + dropped['connection-limit'], 0);
 }
 
 export function frontMetrics(fronts: Fronts): MetricFamily[] {

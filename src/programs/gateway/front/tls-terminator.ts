@@ -1,23 +1,16 @@
 import type { Socket } from 'node:net';
-import { createSecureContext, createServer, type Server } from 'node:tls';
-import type { TlsConnectOptions } from '../../../redis/endpoint.js';
-import type { CertificateFiles } from '../certificate.js';
+import { createServer, type Server } from 'node:tls';
+import type { CertificateFiles, TlsListenerOptions } from '../certificate.js';
 
-export interface TlsTerminatorOptions {
-  /** Returns the pod's current certificate. Must return the same object until the certificate is renewed. */
-  readonly certificate: () => CertificateFiles;
-  readonly requiresClientCertificate: boolean;
-}
-
-/** Performs TLS handshakes with the same certificate and the same client verification as the pod's Sentinel. */
+/** Performs TLS handshakes with the same certificate and the same client verification as the pod's server and Sentinel. */
 export class TlsTerminator {
   private current?: { readonly certificate: CertificateFiles; readonly server: Server };
 
-  /** @param onSecure Receives each verified connection, and the options for connecting to the pod's Sentinel. */
+  /** @param onSecure Receives each verified connection. */
   constructor(
-    private readonly options: TlsTerminatorOptions,
+    private readonly options: TlsListenerOptions,
     private readonly handshakeTimeoutMs: number,
-    private readonly onSecure: (client: Socket, sentinelTls: TlsConnectOptions) => void,
+    private readonly onSecure: (client: Socket) => void,
   ) {}
 
   /**
@@ -34,10 +27,8 @@ export class TlsTerminator {
   private serverFor(certificate: CertificateFiles): Server {
     const { requiresClientCertificate: requestCert } = this.options;
     const files = { ...certificate, minVersion: 'TLSv1.2' } as const;
-    // The connection to Sentinel stays inside the pod, and the certificate need not include the loopback address.
-    const sentinelTls = { secureContext: createSecureContext(files), rejectUnauthorized: false };
     const options = { ...files, requestCert, rejectUnauthorized: true, handshakeTimeout: this.handshakeTimeoutMs };
-    const server = createServer(options, (client) => this.onSecure(client, sentinelTls));
+    const server = createServer(options, this.onSecure);
     return server.on('tlsClientError', (_, client) => client.destroy());
   }
 }

@@ -28,6 +28,10 @@ export class RelayReport {
     this.log({ event: 'connections-closed', reason, message: `Closed client connections (${connections}): ${cause}.` });
   }
 
+  get refused(): number {
+    return this.closedCounts.get('connection-limit') ?? 0;
+  }
+
   get metrics(): MetricFamily[] {
     return [
       this.latency.family(

@@ -27,6 +27,8 @@ export interface RelaySettings extends ListenerOptions {
 export interface RunningRelay {
   /** Delivers the held replies before a switchover. */
   drain(): Promise<void>;
+  /** Returns the number of clients that the connection limit has refused. */
+  refused(): number;
   metrics(): MetricFamily[];
   close(): void;
 }
@@ -87,6 +89,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   }, SESSION_TICK_MS).unref();
   return {
     drain: () => new Promise((resolve) => relay.drain(resolve)),
+    refused: () => report.refused,
     metrics: () => [
       gauge('relay_connections', 'Open client connections.', sessions.size),
       gauge('relay_held_bytes', 'Bytes of buffered requests and replies.', budget.used),

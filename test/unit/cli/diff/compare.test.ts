@@ -42,7 +42,12 @@ it.each([
 });
 
 it.each([
-  ['', 'memory: 2Gi', 'rolling', /^cache-2, cache-1 and cache-0 are replaced in this order.*is ready.*No write is lost$/],
+  [
+    '',
+    'memory: 2Gi',
+    'rolling',
+    /^cache-2, cache-1 and cache-0 are replaced in this order.*is ready.*No write is lost$/,
+  ],
   ['', 'memory: 4Gi', 'rolling', /^Kubernetes refuses this change until/],
   ['', 'engine: valkey', 'stalled', /stalls at the first pod/],
   ['stopped: true', 'engine: valkey', 'stalled', /cannot start/],
