@@ -11,7 +11,7 @@ export type CertificateFiles = Readonly<Record<keyof typeof TLS_FILES, string>>;
  * Returns a function that reads the pod's current certificate, as validated by the agent. The function returns the same
  * object until the certificate is renewed. It throws if the agent has not provided a certificate yet.
  */
-export function certificateReader(runDir: string): () => CertificateFiles {
+function certificateReader(runDir: string): () => CertificateFiles {
   let cached: { readonly folder: string; readonly files: CertificateFiles } | undefined;
   return () => {
     const folder = readFileSync(join(runDir, CURRENT_CERTIFICATE_FILE), 'utf8');

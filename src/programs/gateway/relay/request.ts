@@ -6,7 +6,7 @@ const PLAIN_INLINE = /^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/;
 /** More bytes are needed. */
 export const INCOMPLETE = -1;
 /** The bytes are not a request in its usual form. Only the server can tell what they mean. */
-export const IRREGULAR = -2;
+const IRREGULAR = -2;
 
 /**
  * Locates the arguments of one request without copying them.
