@@ -2,6 +2,9 @@
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/index.js';
 import { CURRENT_PYTHON, inAsyncio, inDjango } from '../../e2e/clients/programs/current-python.js';
+import { snippetOf } from '../../e2e/clients/counting.js';
+import { PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
+import { Application } from '../topology/support/application.js';
 import { hasHaproxy } from '../topology/support/proxy.js';
 import { BoundTopology, WITH_DOWNLOAD, WITH_USER } from './failovers.js';
 
@@ -17,5 +20,18 @@ it.skipIf(CURRENT_PYTHON === undefined || !hasHaproxy)(
     await topology.throughFailovers((stage) => topology.expectWrites(running, stage));
     await topology.rehearsal.healthy();
     expect(await topology.denials()).toEqual([]);
+  },
+);
+
+it.skipIf(CURRENT_PYTHON === undefined).for(['app = Celery', 'REDIS_URL ='])(
+  "clearing Django's cache keeps the queue of the snippet with `%s` (Python 3.12 or newer)",
+  WITH_DOWNLOAD,
+  async (marker) => {
+    const program = await inDjango('clear');
+    const [, database = ''] = /\}\/(\d+)"/.exec(snippetOf('python', (text) => text.includes(marker))) ?? [];
+    const { host } = await startServer();
+    const environment = { ...program.environment, REDIS_HOST: host, REDIS_PORT: `${PORT}`, BROKER_DATABASE: database };
+    const application = Application.start({ sentinels: [], masterName: '', password: PASSWORD }, { ...program, environment });
+    expect(await application.printed(/^tasks (\d+) page (\w+)$/m)).toEqual(['1', 'None']);
   },
 );

@@ -54,6 +54,13 @@ it.skipIf(!hasJava || !hasHaproxy).for(SPRING_BOOTS)(
       expect(await topology.denials(), stage).toEqual([]);
     });
 
+    const master = await topology.rehearsal.healthy();
+    expect(await topology.rehearsal.view.redis(master, 'TTL', 'shop::value')).toBeGreaterThan(0);
+    // An eviction in the background would return before the paused master has deleted the key.
+    await topology.rehearsal.view.redis(master, 'CLIENT', 'PAUSE', '500', 'WRITE');
+    await get('/evict');
+    expect(await topology.rehearsal.view.redis(master, 'EXISTS', 'shop::value')).toBe(0);
+
     await get('/clear-cache').catch(() => undefined);
     await expect.poll(() => topology.denials(), SOON).toEqual(['keys']);
   },

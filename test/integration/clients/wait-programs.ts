@@ -49,7 +49,7 @@ const GO_REDIS = 'github.com/redis/go-redis/v9';
 
 /** The programs, by the client's name in the table of docs/clients.md. */
 export const WAIT_PROGRAMS: Readonly<Record<string, WaitProgram>> = {
-  ioredis: node('ioredis', 'new client.Redis({ port, autoResendUnfulfilledCommands: false })', '[1][1]'),
+  ioredis: node('ioredis', 'new client.Redis({ port, maxRetriesPerRequest: 0 })', '[1][1]'),
   'node-redis': node('redis', 'await client.createClient({ socket: { port } }).connect()', '[1]'),
   'go-redis': {
     install: ['go', 'get', `${GO_REDIS}@v9.17.3`],

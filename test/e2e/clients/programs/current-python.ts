@@ -24,7 +24,7 @@ async function programOf(file: string, snippet: string): Promise<Counting> {
 export const inAsyncio = () =>
   programOf('asyncio_counter.py', redisPySnippet().replace(/from redis\.(retry|sentinel) /g, 'from redis.asyncio.$1 '));
 
-export const inDjango = (part: 'cache' | 'channels') =>
+export const inDjango = (part: 'cache' | 'channels' | 'clear') =>
   programOf(
     `django_${part}.py`,
     snippetOf('python', (text) => text.includes('CHANNEL_LAYERS')),

@@ -48,7 +48,8 @@ export const inRedisson = (route: Route, main: 'RedissonCounter' | 'RedissonLock
   inJava('redisson', REDISSON, [main, 'RedissonConnection'], snippetVia(route, 'java', 'Redisson.create'));
 
 export async function inSpring(version: string, route: Route): Promise<Counting> {
-  return configured(await inJava('spring', version, ['SpringCounter']), route);
+  const settings = springSettings(version, route === 'sidecar' ? ['noResends'] : []);
+  return configured(await inJava('spring', version, ['SpringCounter', 'SpringSettings'], settings), route);
 }
 
 /** Returns the web application SpringShop.java, with the documented properties for Spring Session. */
@@ -57,8 +58,20 @@ export async function inSpringShop(version: string): Promise<Counting> {
   const printed = snippetOf('properties', (text) => text.includes('spring.session'));
   const session = major === '3' ? printed.replaceAll('session.data.redis', 'session.redis') : printed;
   const web = ['server.address=127.0.0.1', 'server.port=0', 'management.endpoint.health.show-components=always'];
-  const program = await inJava(`spring,web,session-${major}`, version, ['SpringShop']);
+  const settings = springSettings(version, major === '3' ? ['noResends'] : ['noResends', 'immediateWrites']);
+  const program = await inJava(`spring,web,session-${major}`, version, ['SpringShop', 'SpringSettings'], settings);
   return configured(program, 'sidecar', [session, ...web]);
+}
+
+/** Returns the class SpringSettings, with the documented code blocks that define these beans. */
+function springSettings(version: string, beans: readonly string[]): string {
+  const packages = [
+    version.startsWith('3.') ? 'autoconfigure.data.redis' : 'data.redis.autoconfigure',
+    ...(beans.includes('immediateWrites') ? ['cache.autoconfigure'] : []),
+  ];
+  const imports = packages.map((name) => `import org.springframework.boot.${name}.*;\n`);
+  const blocks = beans.map((bean) => snippetOf('java', (text) => text.includes(` ${bean}(`)));
+  return `${imports.join('')}@Configuration class SpringSettings {\n${blocks.join('')}}`;
 }
 
 /** Adds the documented application.properties. A test's working folder takes the place of `MOUNTED`. */

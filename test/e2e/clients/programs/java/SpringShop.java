@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cache.annotation.*;
-import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.*;
 import org.springframework.context.event.EventListener;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
@@ -16,6 +16,7 @@ import org.springframework.web.bind.annotation.*;
 /** A web application with a cache, a message listener and sessions. It prints `port N` once it has started. */
 @EnableAutoConfiguration
 @EnableCaching
+@Import(SpringSettings.class)
 @RestController
 public class SpringShop {
   /** The messages that were received, and the IDs of the sessions that expired. */
@@ -60,6 +61,10 @@ public class SpringShop {
   public String cached() {
     return UUID.randomUUID().toString();
   }
+
+  @GetMapping("/evict")
+  @CacheEvict(cacheNames = "shop", key = "'value'")
+  public void evict() {}
 
   @GetMapping("/clear-cache")
   @CacheEvict(cacheNames = "shop", allEntries = true)
