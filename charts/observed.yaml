@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../docs/topology.schema.json
 # A topology with extra Services and full monitoring. It has a Service for clients without Sentinel support, a Service
 # for reads, Prometheus exporters with a PodMonitor, alerts, and a Grafana dashboard.
-profile: strict
 memory: 512Mi
 engine: { valkey: "8.1" }
 access:

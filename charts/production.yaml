@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../docs/topology.schema.json
-# A topology for data that must not be lost. A write that `WAIT 1` has confirmed survives any single failure. If no
-# server is certain to have every confirmed write, the topology waits for manual intervention.
-profile: strict
+# A topology for data that must not be lost. The default profile loses no acknowledged write. If no server is certain
+# to have every such write, the topology waits until one returns, or for a manual promotion.
+profile: durable
 
 engine: redis
 memory: 1Gi

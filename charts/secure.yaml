@@ -1,6 +1,5 @@
 # yaml-language-server: $schema=../docs/topology.schema.json
 # Like production.yaml, but with TLS and ACL users. docs/security.md explains how to create the Secrets.
-profile: strict
 
 engine: redis
 memory: 1Gi

@@ -124,21 +124,22 @@ function bothRoutes(name: string, program: (route: Route) => Promise<Counting> |
   ];
 }
 
-/** Returns the Java and .NET clients. */
-export function javaAndDotnet(): DocumentedClient[] {
+export function javaClients(): DocumentedClient[] {
   const java = (name: string, program: (route: Route) => Promise<Counting>) =>
     bothRoutes(name, (route) => (hasJava ? program(route) : undefined));
-  const dotnet = (folder: string) =>
-    bothRoutes(`StackExchange.Redis ${stackExchangeVersion(folder)}`, (route) => inDotnet(folder, route));
   return [
     ...SPRING_BOOTS.flatMap((version) => java(`Spring Boot ${version}`, (route) => inSpring(version, route))),
     ...java(`Lettuce ${LETTUCE}`, inLettuce),
     ...java(`Jedis ${JEDIS}`, inJedis),
     ...java(`Redisson ${REDISSON}`, inRedisson),
-    ...(DOTNET_CLIENTS.length > 0
-      ? DOTNET_CLIENTS.flatMap(dotnet)
-      : bothRoutes('StackExchange.Redis', () => undefined)),
   ];
+}
+
+export function dotnetClients(): DocumentedClient[] {
+  if (DOTNET_CLIENTS.length === 0) return bothRoutes('StackExchange.Redis', () => undefined);
+  return DOTNET_CLIENTS.flatMap((folder) =>
+    bothRoutes(`StackExchange.Redis ${stackExchangeVersion(folder)}`, (route) => inDotnet(folder, route)),
+  );
 }
 
 /** Returns the clients to test. */
@@ -169,7 +170,8 @@ export async function catalogue(): Promise<readonly DocumentedClient[]> {
     ...(await redisRb()),
     ...(await Promise.all(foldersIn('RUBY_CLIENTS').map(redisRb))).flat(),
     ...[undefined, ...foldersIn('PHP_CLIENTS')].flatMap(predis),
-    ...javaAndDotnet(),
+    ...javaClients(),
+    ...dotnetClients(),
     { name: 'plain, by the Service', counting: async () => plainOf(`${TOPOLOGY}-master`) },
     { name: 'plain, by a proxy in its pod', counting: async () => proxied(PATIENT, TOPOLOGY) },
   ];

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { availableOf, catalogue, javaAndDotnet, TOPOLOGY } from '../clients/catalogue.js';
+import { availableOf, catalogue, dotnetClients, javaClients, TOPOLOGY } from '../clients/catalogue.js';
 import type { Counting } from '../clients/counting.js';
 import { FAULTS, NODE_LOST } from '../clients/faults.js';
+import { DOTNET_CLIENTS } from '../clients/programs/dotnet.js';
 import { hasJava } from '../clients/programs/java.js';
 import { clientTable } from '../clients/record.js';
 import { networkOf, tryFault } from '../clients/suite.js';
@@ -42,6 +43,12 @@ describe.skipIf(!process.env.CLUSTER_NETWORK)(
 
     afterAll(() => deployment?.delete());
 
+    // The next tests measure only the available clients, so the report must count each missing one as skipped.
+    it.for(short)('include $name', ({ name }, { skip }) => {
+      skip(!countings.has(name), `${name} is not available`);
+      expect(countings.get(name)?.command).toBeDefined();
+    });
+
     for (const fault of FAULTS) {
       const { name, isOfNode, bound } = fault;
       if (!bound) continue;
@@ -65,17 +72,22 @@ describe.skipIf(!process.env.CLUSTER_NETWORK)(
     }
 
     // Through the Sentinels, Spring Boot does not recover from this fault at all.
-    it.skipIf(!canControlNodes || !hasJava)(
-      "Java and .NET clients recover in time: master's node lost (FAULTS, a JDK and Maven)",
-      () =>
+    for (const { title, isThere, clients } of [
+      { title: 'Java clients (FAULTS, a JDK and Maven)', isThere: hasJava, clients: javaClients },
+      { title: '.NET clients (FAULTS and DOTNET_CLIENTS)', isThere: DOTNET_CLIENTS.length > 0, clients: dotnetClients },
+    ]) {
+      it.skipIf(!canControlNodes || !isThere)(`recover in time from the loss of the master's node: ${title}`, () =>
         withDiagnostics([deployment], async () => {
-          const recommended = await availableOf(javaAndDotnet().filter(({ name }) => !name.endsWith('Sentinels')));
-          const props = { deployment, agents: new NodeAgents(), countings: recommended, processes: 1, within: network };
+          const recommended = clients().filter(({ name }) => !name.endsWith('Sentinels'));
+          const countings = await availableOf(recommended);
+          expect([...countings.keys()]).toEqual(recommended.map(({ name }) => name));
+          const props = { deployment, agents: new NodeAgents(), countings, processes: 1, within: network };
           const outcomes = await tryFault(NODE_LOST, props);
           console.log(clientTable(outcomes));
           const limit = within(deployment.manifest.downAfter + 3000);
           expect(outcomes.filter(({ running, lost }) => lost > 0 || Math.max(...running) > limit)).toEqual([]);
         }),
-    );
+      );
+    }
   },
 );

@@ -99,20 +99,23 @@ describe('a write whose reply is lost runs once, and fails with an error', () =>
     ['node-redis without Sentinel', inPlainNodeRedis],
   ])('with %s', (_, program) => expectErrorWithoutResend(program()));
 
-  it.skipIf(!hasJava).for([
-    ['Jedis', () => inJedis('sidecar')] as const,
-    ['Lettuce', () => inLettuce('sidecar')] as const,
-    ['Redisson', () => inRedisson('sidecar')] as const,
-    ...SPRING_BOOTS.map((version) => [`Spring Boot ${version}`, () => inSpring(version, 'sidecar')] as const),
-  ])('with %s (a JDK and Maven)', { ...WITH_DOWNLOAD, tags: 'long' }, async ([, program]) =>
+  it
+    .skipIf(!hasJava)
+    .for([
+      ['Jedis', () => inJedis('sidecar')] as const,
+      ['Lettuce', () => inLettuce('sidecar')] as const,
+      ['Redisson', () => inRedisson('sidecar')] as const,
+      ...SPRING_BOOTS.map((version) => [`Spring Boot ${version}`, () => inSpring(version, 'sidecar')] as const),
+    ])('with %s (a JDK and Maven)', { ...WITH_DOWNLOAD, tags: 'long' }, async ([, program]) =>
     expectErrorWithoutResend(await program()),
   );
 
-  it.skipIf(CURRENT_PYTHON === undefined).for([
-    ['redis-py', inAsyncio] as const,
-    ['Django', () => inDjango('cache')] as const,
-  ])('with %s (Python 3.12 or newer)', { ...WITH_DOWNLOAD, tags: 'long' }, async ([, program]) =>
-    expectErrorWithoutResend(await program()),
+  it
+    .skipIf(CURRENT_PYTHON === undefined)
+    .for([['redis-py', inAsyncio] as const, ['Django', () => inDjango('cache')] as const])(
+    'with %s (Python 3.12 or newer)',
+    { ...WITH_DOWNLOAD, tags: 'long' },
+    async ([, program]) => expectErrorWithoutResend(await program()),
   );
 });
 

@@ -1,8 +1,8 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/index.js';
-import { CURRENT_PYTHON, inAsyncio, inDjango } from '../../e2e/clients/programs/current-python.js';
 import { snippetOf } from '../../e2e/clients/counting.js';
+import { CURRENT_PYTHON, inAsyncio, inDjango } from '../../e2e/clients/programs/current-python.js';
 import { PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
 import { Application } from '../topology/support/application.js';
 import { hasHaproxy } from '../topology/support/proxy.js';
@@ -31,7 +31,10 @@ it.skipIf(CURRENT_PYTHON === undefined).for(['app = Celery', 'REDIS_URL ='])(
     const [, database = ''] = /\}\/(\d+)"/.exec(snippetOf('python', (text) => text.includes(marker))) ?? [];
     const { host } = await startServer();
     const environment = { ...program.environment, REDIS_HOST: host, REDIS_PORT: `${PORT}`, BROKER_DATABASE: database };
-    const application = Application.start({ sentinels: [], masterName: '', password: PASSWORD }, { ...program, environment });
+    const application = Application.start(
+      { sentinels: [], masterName: '', password: PASSWORD },
+      { ...program, environment },
+    );
     expect(await application.printed(/^tasks (\d+) page (\w+)$/m)).toEqual(['1', 'None']);
   },
 );

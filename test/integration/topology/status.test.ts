@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Evaluation } from '../../../src/cli/status/evaluation.js';
 import { evaluationText } from '../../../src/cli/status/table.js';
 import { Persistence, Profile } from '../../../src/index.js';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
@@ -8,6 +9,8 @@ import { backupWithKeys, inPlaceOptions, jobOptions } from '../restore/job-optio
 import { receivingRehearsal } from './support/receiving.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { evaluated, untilEvaluated } from './support/status.js';
+
+const MIB = 2 ** 20;
 
 /** Returns the sorted lines of `status` without names, measured values and padding. */
 function layoutOf(status = ''): string[] {
@@ -21,8 +24,32 @@ function layoutOf(status = ''): string[] {
     .sort();
 }
 
+/** Replaces the names and measured values of an evaluation with those of the sample in docs/getting-started.md. */
+function withSampleValues(evaluation: Evaluation): Evaluation {
+  const { servers, sentinels } = evaluation;
+  const common = { maxmemory: 166.6 * MIB, keys: 500, maxClients: 10_000, evictionsPerSecond: 0 };
+  const replica = { offset: 520_194, behind: 660, lagMs: 1000 };
+  const samples = [
+    {
+      offset: 520_854,
+      workload: { ...common, usedMemory: 2.6 * MIB, clients: 14, commandsPerSecond: 291, hitRate: 1 },
+    },
+    { ...replica, workload: { ...common, usedMemory: 2.5 * MIB, clients: 11, commandsPerSecond: 97 } },
+    { ...replica, workload: { ...common, usedMemory: 2.5 * MIB, clients: 11, commandsPerSecond: 95 } },
+  ];
+  return {
+    ...evaluation,
+    topology: 'demo',
+    master: 'demo-0',
+    servers: servers
+      .toSorted((one, other) => one.role.localeCompare(other.role))
+      .map((server, i) => ({ ...server, ...samples[i], pod: `demo-${i}` })),
+    sentinels: sentinels.map((sentinel, i) => ({ ...sentinel, pod: `demo-${i}`, master: 'demo-0', epoch: 1 })),
+  };
+}
+
 it('derives the status from the agents: healthy, or unhealthy while a replica hangs', { tags: 'quick' }, async () => {
-  const { rehearsal, master } = await healthyRehearsal();
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const until = (verdict: string) =>
     untilEvaluated(rehearsal, (seen) => seen.verdict === verdict && seen.master === master);
   const healthy = await until('healthy');
@@ -32,6 +59,9 @@ it('derives the status from the agents: healthy, or unhealthy while a replica ha
   await expect
     .poll(async () => layoutOf(evaluationText(await evaluated(rehearsal))), { timeout: 30_000 })
     .toEqual(layoutOf(documented?.text));
+  await expect
+    .poll(async () => `${evaluationText(withSampleValues(await evaluated(rehearsal)))}\n`, { timeout: 30_000 })
+    .toBe(documented?.text);
 
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;
   rehearsal.killServer(replica, 'SIGSTOP');

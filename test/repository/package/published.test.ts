@@ -36,11 +36,10 @@ it('the package has no script that npm warns about at installation, and at most 
   expect(scripts.length).toBeLessThanOrEqual(20);
 });
 
-it('the package contains every file and folder that its documentation links to, except for the records', () => {
+it('the package contains every file and folder that its documentation links to', () => {
   const missing = PAGES.flatMap(linksOf)
     .filter(({ target }) => !/^[a-z]+:|^#/.test(target))
     .map(({ page, target }) => join(dirname(page), target.replace(/\/?(#.*)?$/, '')))
-    .filter((linked) => !linked.startsWith('bench/records'))
     .filter((linked) => !packedPaths.some((path) => `${path}/`.startsWith(`${linked}/`)));
   expect(missing).toEqual([]);
 });

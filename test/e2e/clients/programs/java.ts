@@ -15,6 +15,12 @@ const JVM = ['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx256m', 
 /** The folder in which `bind()` mounts a folder for each topology. */
 const MOUNTED = '/etc/redis-sentinel/';
 
+/** For each documented code block of Spring Boot 4: its first bean, and the package of its customizers. */
+const SPRING_BEANS = [
+  { name: 'noResends', from: 'data.redis.autoconfigure' },
+  { name: 'immediateWrites', from: 'cache.autoconfigure' },
+];
+
 /** Downloads the dependencies of some profiles of pom.xml, and returns their class path. */
 async function librariesOf(profiles: string, version: string): Promise<string> {
   const goal = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies';
@@ -47,36 +53,45 @@ export const inLettuce = (route: Route) =>
 export const inRedisson = (route: Route, main: 'RedissonCounter' | 'RedissonLocks' = 'RedissonCounter') =>
   inJava('redisson', REDISSON, [main, 'RedissonConnection'], snippetVia(route, 'java', 'Redisson.create'));
 
-export async function inSpring(version: string, route: Route): Promise<Counting> {
-  const settings = springSettings(version, route === 'sidecar' ? ['noResends'] : []);
-  return configured(await inJava('spring', version, ['SpringCounter', 'SpringSettings'], settings), route);
+export function inSpring(version: string, route: Route): Promise<Counting> {
+  return springProgram(version, route, 'SpringCounter');
 }
 
 /** Returns the web application SpringShop.java, with the documented properties for Spring Session. */
-export async function inSpringShop(version: string): Promise<Counting> {
+export function inSpringShop(version: string): Promise<Counting> {
   const [major] = version.split('.');
   const printed = snippetOf('properties', (text) => text.includes('spring.session'));
   const session = major === '3' ? printed.replaceAll('session.data.redis', 'session.redis') : printed;
   const web = ['server.address=127.0.0.1', 'server.port=0', 'management.endpoint.health.show-components=always'];
-  const settings = springSettings(version, major === '3' ? ['noResends'] : ['noResends', 'immediateWrites']);
-  const program = await inJava(`spring,web,session-${major}`, version, ['SpringShop', 'SpringSettings'], settings);
-  return configured(program, 'sidecar', [session, ...web]);
+  return springProgram(version, 'sidecar', 'SpringShop', ['web', `session-${major}`], [session, ...web]);
 }
 
-/** Returns the class SpringSettings, with the documented code blocks that define these beans. */
-function springSettings(version: string, beans: readonly string[]): string {
-  const packages = [
-    version.startsWith('3.') ? 'autoconfigure.data.redis' : 'data.redis.autoconfigure',
-    ...(beans.includes('immediateWrites') ? ['cache.autoconfigure'] : []),
+/**
+ * Returns a Spring application with the documented beans and application.properties. A test's working folder takes the
+ * place of `MOUNTED`.
+ * @param profiles more profiles of pom.xml
+ */
+async function springProgram(
+  version: string,
+  route: Route,
+  main: 'SpringCounter' | 'SpringShop',
+  profiles: readonly string[] = [],
+  properties: readonly string[] = [],
+): Promise<Counting> {
+  const usesJedis = route === 'sidecar' && version.startsWith('3.');
+  const hasBeans = route === 'sidecar' && !usesJedis;
+  const beans = hasBeans ? SPRING_BEANS.slice(0, main === 'SpringShop' ? 2 : 1) : [];
+  const imports = beans.map(({ from }) => `import org.springframework.boot.${from}.*;\n`);
+  const methods = beans.map(({ name }) => snippetOf('java', (text) => text.includes(` ${name}(`)));
+  const settings = `${imports.join('')}@Configuration class SpringSettings {\n${methods.join('')}}`;
+  const allProfiles = ['spring', ...(usesJedis ? ['spring-jedis'] : []), ...profiles].join();
+  const program = await inJava(allProfiles, version, [main, 'SpringSettings'], settings);
+  const lines = [
+    snippetVia(route, 'properties', MOUNTED).replace(MOUNTED, './'),
+    ...(usesJedis ? [snippetOf('properties', (text) => text.includes('client-type'))] : []),
+    'spring.main.banner-mode=off',
+    'logging.level.root=warn',
+    ...properties,
   ];
-  const imports = packages.map((name) => `import org.springframework.boot.${name}.*;\n`);
-  const blocks = beans.map((bean) => snippetOf('java', (text) => text.includes(` ${bean}(`)));
-  return `${imports.join('')}@Configuration class SpringSettings {\n${blocks.join('')}}`;
-}
-
-/** Adds the documented application.properties. A test's working folder takes the place of `MOUNTED`. */
-function configured(program: Counting, route: Route, more: readonly string[] = []): Counting {
-  const printed = snippetVia(route, 'properties', MOUNTED).replace(MOUNTED, './');
-  const quiet = ['spring.main.banner-mode=off', 'logging.level.root=warn'];
-  return { ...program, files: { 'application.properties': [printed, ...quiet, ...more].join('\n') } };
+  return { ...program, files: { 'application.properties': lines.join('\n') } };
 }

@@ -56,6 +56,8 @@ it('a new cdk8s app deploys a topology and a client, and follows the procedures 
   await shell.must(`kubectl delete secret --all && ${PACK}`);
   await shell.must(example('docs/getting-started.md', 'npm install', { [PACKAGE]: ARCHIVE }));
   start('new App()');
+  const preview = example('docs/getting-started.md', 'diff dist/ --cluster');
+  expect(await shell.must(preview, { failures: [1] })).toMatch(/^production: new$/m);
   expect(await shell.must(example('docs/getting-started.md', 'status demo', values))).toContain('production: healthy');
   start('.bind(');
   edit(/docker.io\/library\/redis:[\d.]+/, IMAGES.redis);

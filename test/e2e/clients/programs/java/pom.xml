@@ -62,6 +62,16 @@
       </dependencies>
     </profile>
 
+    <profile>
+      <id>spring-jedis</id>
+      <dependencies>
+        <dependency>
+          <groupId>redis.clients</groupId>
+          <artifactId>jedis</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+
     <!-- A web application also needs the profile `spring`, and the session profile of its major version. -->
     <profile>
       <id>web</id>
