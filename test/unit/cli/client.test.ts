@@ -7,7 +7,7 @@ import { clientText } from '../../../src/cli/client/run.js';
 import { clientFacts } from '../../../src/constructs/topology/client-settings.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { Auth, Profile, RedisSentinel, SentinelAuth, Sentinels } from '../../../src/index.js';
-import { HOME, run } from './command.js';
+import { folderWith, HOME, run } from './command.js';
 
 test.each<[string, RedisSentinelProps]>([
   ['a plain topology', {}],
@@ -31,7 +31,8 @@ test.each<[string, RedisSentinelProps]>([
 });
 
 test('client prints an environment file, with the other requirements as comments', () => {
-  const { status, stdout } = run(['client', join(HOME, 'charts/production.yaml'), '--prefix', 'CACHE']);
+  const cwd = folderWith({ 'production.yaml': 'profile: strict' });
+  const { status, stdout } = run(['client', 'production.yaml', '--prefix', 'CACHE'], { cwd });
   expect(status).toBe(0);
   expect(
     stdout,
