@@ -113,6 +113,11 @@ export function objectNames(topology: string) {
     external: (pod: string) => `${pod}-external`,
     /** The default name of the Secret with the password. Also the name of the objects that generate that Secret. */
     secret: `${topology}-auth`,
+    /**
+     * The ExternalSecret and its Secret. External Secrets Operator overwrites an existing Secret, so the name is not one
+     * that an application would choose.
+     */
+    externalSecret: `${topology}-redis-sentinel-auth`,
     /** The default name of the Secret with the TLS certificate, and the name of the cert-manager Certificate. */
     tls: `${topology}-tls`,
     /** The StatefulSet of the servers. */
@@ -174,3 +179,9 @@ export function objectNames(topology: string) {
 
 /** The names of a topology's Kubernetes objects. */
 export type Names = ReturnType<typeof objectNames>;
+
+/**
+ * The key that marks a Secret as generated for a topology. Pods mount this key, so they do not start with another
+ * application's Secret of the same name.
+ */
+export const OWNER_KEY = 'cdk8s-redis-sentinel.owner';

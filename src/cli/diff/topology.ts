@@ -2,7 +2,7 @@ import type { Container } from 'kubernetes-types/core/v1.js';
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
 import { tagOf } from '../../contract/versions/images.js';
 import { isAtLeast } from '../../contract/versions/version.js';
-import { findObject, variableOf, type Workload } from '../shared/kubernetes.js';
+import { variableOf, type Workload } from '../shared/kubernetes.js';
 import { listed } from '../shared/phrases.js';
 import { nextCommit, nextStage, STAGED_FEATURES, type StagedFeature } from '../shared/stages.js';
 import { type DiffRule, type DiffSides, ifBoth, type RuleFinding } from './finding.js';
@@ -259,25 +259,6 @@ const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     })),
   },
   {
-    area: 'topology',
-    field: 'Job SECRET_KEY',
-    read: (topology) => userKeysOf(topology).join(' '),
-    describe(_, __, { before, after, existing }) {
-      const { secret } = after.names;
-      const existed = (before.pod?.volumes ?? []).some((volume) => volume.secret?.secretName === secret);
-      const data = findObject(existing, { kind: 'Secret', name: secret })?.data as object | undefined;
-      const present = data ? Object.keys(data) : userKeysOf(before);
-      const added = userKeysOf(after).filter((key) => !present.includes(key));
-      if (passwordJobsOf(after).length === 0 || !existed || added.length === 0) return;
-      return {
-        kind: 'danger',
-        message: `The Secret ${secret} is generated only once, so it gets no password for ${listed(added)}`,
-        advice: 'Add each missing key before you apply. A command fails if its key exists',
-        commands: added.map((key) => addKeyCommand(secret, key)),
-      };
-    },
-  },
-  {
     area: 'volumes',
     field: 'StatefulSet spec.template.spec.securityContext.runAsUser',
     read: (topology) => topology.pod?.securityContext?.runAsUser?.toString(),
@@ -321,21 +302,6 @@ function jobsWith({ objects }: TopologyManifest, variable: string): Container[] 
 
 function passwordJobsOf(topology: TopologyManifest): Container[] {
   return jobsWith(topology, 'SECRET_NAME').filter((job) => variableOf([job], 'SECRET_NAME') === topology.names.secret);
-}
-
-/** Returns the keys of the topology's own Secret that hold the passwords of ACL users. */
-function userKeysOf(topology: TopologyManifest): string[] {
-  return (topology.pod?.volumes ?? [])
-    .flatMap(({ projected }) => projected?.sources ?? [])
-    .flatMap(({ secret }) => (secret?.name === topology.names.secret ? (secret?.items ?? []) : []))
-    .map(({ key }) => key);
-}
-
-/** Returns a command that generates a password. Its `test` operation keeps it from overwriting an existing one. */
-function addKeyCommand(secret: string, key: string): string {
-  const isAbsent = `{"op":"test","path":"/data/${key}","value":null}`;
-  const add = `{"op":"add","path":"/stringData","value":{"${key}":"'"$(openssl rand -hex 32)"'"}}`;
-  return `kubectl patch secret ${secret} --type=json -p '[${isAbsent},${add}]'`;
 }
 
 function modulesOf(topology: TopologyManifest): string[] {

@@ -3,7 +3,7 @@ import { basename, extname, parse } from 'node:path';
 import { type Document, parseDocument } from 'yaml';
 import type { BackupOptions } from '../../constructs/topology/props/backup.js';
 import { isUtcSecond, type RestoreSelector } from '../../contract/backups/selection.js';
-import { type Names, objectNames, topologyOfService } from '../../contract/names.js';
+import { type Names, OWNER_KEY, objectNames, topologyOfService } from '../../contract/names.js';
 import { describeReplacement } from '../../contract/replacement.js';
 import { parseTopology, standaloneText } from '../../topology-file/load.js';
 import type { restoreCommand } from '../commands/recovery.js';
@@ -197,7 +197,7 @@ function* notesOn(document: Document, old: Names, copy: Names, kubectl: KubectlP
   const read = withTargetFlags(kubectl, `kubectl get secret ${old.secret} -o jsonpath='{.data.password}'`);
   const create = withTargetFlags(
     kubectl,
-    `kubectl create secret generic ${copy.secret} --from-file=password=/dev/stdin`,
+    `kubectl create secret generic ${copy.secret} --from-literal=${OWNER_KEY}=${copy.topology} --from-file=password=/dev/stdin`,
   );
   yield `${copy.topology} generates its own password. To keep that of ${old.topology}, first run:`;
   yield `  ${read} | base64 -d | ${create}`;

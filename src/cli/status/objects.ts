@@ -9,7 +9,15 @@ import {
   referenceOf,
 } from '../../contract/inventory.js';
 import { parseLog } from '../../contract/log.js';
-import { COMPONENT, type Names, objectNames, RUN_LABEL, TOPOLOGY, topologyOf } from '../../contract/names.js';
+import {
+  COMPONENT,
+  type Names,
+  OWNER_KEY,
+  objectNames,
+  RUN_LABEL,
+  TOPOLOGY,
+  topologyOf,
+} from '../../contract/names.js';
 import { groupBy } from '../shared/collections.js';
 import { isForbidden, type Kubectl, type KubectlProps, type RunOptions, withTargetFlags } from '../shared/kubectl.js';
 import {
@@ -286,6 +294,13 @@ function referenceProblem(topology: string, reference: Reference, seen: Observed
   const object = findObject(seen.found, reference);
   const absent = keys.filter((key) => object && !Object.hasOwn(object.data as object, key));
   if (absent.length === 0) return undefined;
+  if (absent.includes(OWNER_KEY)) {
+    return {
+      message: `Secret ${name} is not marked as generated for this topology, so the pods do not start with it.`,
+      fix: `If another application owns it, give the topology another name. If it is meant for this topology, run:\nkubectl patch secret ${name} -p '{"stringData":{"${OWNER_KEY}":"${topology}"}}'`,
+      isTransient: true,
+    };
+  }
   return {
     message: `${kind} ${name} has no value for the key ${absent.join(', ')}.`,
     fix: `Add the key: kubectl edit ${kind.toLowerCase()} ${name}`,

@@ -144,7 +144,8 @@ export class Auth {
   }
 
   /**
-   * Creates an `ExternalSecret`, from which External Secrets Operator creates the Secret `<name>-auth`.
+   * Creates an `ExternalSecret`, from which External Secrets Operator creates the Secret
+   * `<name>-redis-sentinel-auth`.
    * @param props Password options.
    */
   static externalSecret({ sentinels, users, defaultUser, ...props }: ExternalSecretOptions): Auth {
@@ -152,7 +153,8 @@ export class Auth {
   }
 
   /**
-   * Creates a Job that generates the Secret `<name>-auth` in the cluster. An existing Secret is never changed.
+   * Creates a Job that generates the Secret `<name>-auth` in the cluster, and adds the passwords of new users to it. An
+   * existing password is never changed. If another application has a Secret of that name, the topology does not start.
    * @param props Password options.
    */
   static generated({ sentinels, users, defaultUser, ...props }: GeneratedSecretOptions = {}): Auth {

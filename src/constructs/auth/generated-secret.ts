@@ -27,10 +27,11 @@ export interface GeneratedSecretPartProps extends PartProps {
 }
 
 /**
- * A Job that creates a Secret with random passwords. If the Secret exists, the Job succeeds without changing it.
+ * A Job that creates a Secret with random passwords. If the Secret exists, the Job only adds the missing keys. If another
+ * application has a Secret of that name, the Job fails.
  *
  * Its ServiceAccount may create any Secret in the namespace, because RBAC cannot restrict `create` to a name. The
- * ServiceAccount cannot read Secrets. The Secret has no owner, so it outlives the topology, like the volumes.
+ * ServiceAccount can read only its own Secret. The Secret has no owner, so it outlives the topology, like the volumes.
  */
 export class GeneratedSecret extends Construct {
   constructor(scope: Construct, id: string, props: GeneratedSecretPartProps) {
@@ -41,7 +42,10 @@ export class GeneratedSecret extends Construct {
     addServiceAccount(this, 'Account', common);
     addObject(this, 'Role', KubeRole, {
       metadata: common,
-      rules: [{ apiGroups: [''], resources: ['secrets'], verbs: ['create'] }],
+      rules: [
+        { apiGroups: [''], resources: ['secrets'], verbs: ['create'] },
+        { apiGroups: [''], resources: ['secrets'], resourceNames: [props.secretName], verbs: ['get', 'patch'] },
+      ],
     });
     addObject(this, 'RoleBinding', KubeRoleBinding, {
       metadata: common,
@@ -56,7 +60,7 @@ export class GeneratedSecret extends Construct {
       podFailurePolicy: IGNORE_DISRUPTIONS,
       template: template(props, account, config),
     };
-    // A Job's template is immutable, so a changed spec creates a new Job. That Job finds the Secret and exits.
+    // A Job's template is immutable, so a changed spec creates a new Job. That Job adds any new keys.
     const name = `${account}-${contentHash(spec)}`;
     const annotations = { ...props.annotations, ...RECREATED_BY_FLUX };
     addWorkload(this, 'Resource', KubeJob, { ...common, name, annotations }, spec);

@@ -96,10 +96,11 @@ export function secretsOf(topology: string, { source, sentinels }: Auth): Secret
  * it.
  */
 function secretOf(topology: string, source: AuthSource): SecretKey | undefined {
-  const defaultName = objectNames(topology).secret;
+  const names = objectNames(topology);
   if (source.kind === 'none') return undefined;
-  if (source.kind === 'secret') return { name: source.name ?? defaultName, key: source.key, optional: true };
-  return { name: defaultName, key: 'password', optional: false };
+  if (source.kind === 'secret') return { name: source.name ?? names.secret, key: source.key, optional: true };
+  const name = source.kind === 'external' ? names.externalSecret : names.secret;
+  return { name, key: 'password', optional: false, isGenerated: source.kind === 'generated' };
 }
 
 /**

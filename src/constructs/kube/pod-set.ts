@@ -1,6 +1,6 @@
 import type { Size } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { type Component, type Labels, SPREAD_LABEL, selector } from '../../contract/names.js';
+import { type Component, type Labels, OWNER_KEY, SPREAD_LABEL, selector } from '../../contract/names.js';
 import { configMapsVolume } from '../kube/program.js';
 import { VOLUMES } from './container.js';
 import { KubeStatefulSet } from './k8s.js';
@@ -16,6 +16,8 @@ import { TopologyWorkload } from './resource.js';
 export interface SecretKey extends NamedSecret {
   /** Whether the pod starts without the Secret or key, so that the pod can log what is missing. @default false */
   readonly optional?: boolean;
+  /** Whether a Job generates the Secret. Servers and Sentinels then wait until it has `OWNER_KEY`. @default false */
+  readonly isGenerated?: boolean;
 }
 
 /** The Secret keys that hold a topology's passwords. */
@@ -146,6 +148,9 @@ export function hasSeparateSentinelSecret({ servers, sentinels }: Secrets): bool
   return sentinels !== undefined && (servers?.name !== sentinels.name || servers.key !== sentinels.key);
 }
 
+/** The path starts with a dot, which no user's name does. */
+const OWNER_ITEM = { key: OWNER_KEY, path: '.owner' };
+
 /** Returns a volume that presents the Secret key as the file `password`, or an empty list if `secret` is undefined. */
 export function secretVolume(name: string, secret: SecretKey | undefined, { pod }: PartProps): Volume[] {
   if (secret === undefined) return [];
@@ -156,7 +161,7 @@ export function secretVolume(name: string, secret: SecretKey | undefined, { pod 
         secretName: secret.name,
         optional: secret.optional,
         defaultMode: secretMode(pod),
-        items: [{ key: secret.key, path: 'password' }],
+        items: [{ key: secret.key, path: 'password' }, ...(secret.isGenerated ? [OWNER_ITEM] : [])],
       },
     },
   ];
@@ -171,7 +176,13 @@ function usersVolume({ secrets: { users = {} }, pod }: PodSetProps): Volume[] {
   for (const [path, { name, key }] of Object.entries(users))
     items.set(name, [...(items.get(name) ?? []), { key, path }]);
   if (items.size === 0) return [];
-  const sources = [...items].map(([name, one]) => ({ secret: { name, optional: true, items: one } }));
+  const generated = Object.entries(users).filter(([, { isGenerated }]) => isGenerated);
+  const sources = [
+    ...[...items].map(([name, one]) => ({ secret: { name, optional: true, items: one } })),
+    ...generated.map(([user, { name }]) => ({
+      secret: { name, items: [{ ...OWNER_ITEM, path: `${OWNER_ITEM.path}-${user}` }] },
+    })),
+  ];
   return [
     { name: VOLUMES.users, projected: { defaultMode: secretMode(pod), sources } },
     { name: VOLUMES.kept, emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } },

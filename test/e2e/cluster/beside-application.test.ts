@@ -167,21 +167,24 @@ it("a topology with its application's name is installed, repaired, pruned and un
   expect(await shell.must(`kubectl get ${kinds} -o name`)).not.toContain('/shop-');
 }, 900_000);
 
-it('the commands that add the keys of ACL users never change an existing password', async () => {
-  const before = 'auth: { generated: {} }\nverification: true\nstopped: true\n';
-  const { shell } = await workspace('user-keys', `name: production\n${before}`);
+it('a new ACL user gets its password with one apply, and no existing password changes', async () => {
+  const topology = (users = '') => `auth: { generated: {}${users} }\nstopped: true\n`;
+  const { shell } = await workspace('user-keys', `name: production\n${topology()}`);
   const keys = async () => JSON.parse(await shell.must("kubectl get secret production-auth -o jsonpath='{.data}'"));
-  shell.write({ 'charts/production.yaml': before });
-  await shell.must('cdkrs synth --stdout | kubectl apply -f -');
-  shell.write({ 'charts/production.yaml': before.replace('{} }', '{}, users: [{ name: shop }], defaultUser: used }') });
-  const advice = await shell.must('cdkrs diff --cluster', { failures: [3] });
-  const [addShop = ''] = advice.match(/kubectl patch.*"shop".*/) ?? [];
-  await shell.must(addShop);
-  const withShop = await keys();
-  expect(atob(withShop.shop)).toMatch(/^[0-9a-f]{64}$/);
-  await shell.must(addShop, { failures: [1] });
+  const apply = async (users?: string) => {
+    shell.write({ 'charts/production.yaml': topology(users) });
+    await shell.must('cdkrs synth --stdout | kubectl apply -f -');
+    await shell.must('kubectl wait job -l app.kubernetes.io/component=secret --for=condition=complete --timeout=120s');
+    return keys();
+  };
+  const before = await apply();
+  const withBlog = await apply(', users: [{ name: blog }]');
+  expect(withBlog).toEqual({ ...before, blog: expect.any(String) });
+  expect(atob(withBlog.blog)).toMatch(/^[\w-]{43}$/);
 
   await shell.must(example('docs/day-2.md', 'for key in'));
-  expect(await keys()).toEqual({ ...withShop, verification: expect.any(String) });
-  expect(await shell.must('cdkrs diff --cluster', { failures: [1] })).not.toContain('patch');
-});
+  const withShop = await keys();
+  expect(withShop).toMatchObject({ ...withBlog, shop: expect.any(String) });
+  await shell.must(example('docs/day-2.md', 'for key in'));
+  expect(await keys()).toEqual(withShop);
+}, 600_000);

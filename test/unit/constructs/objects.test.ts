@@ -288,13 +288,13 @@ describe('the password', () => {
       remoteKey: 'redis/cache',
       property: 'password',
     });
-    const { apiVersion, spec } = synth({ auth }).one('ExternalSecret', 'cache-auth');
+    const { apiVersion, spec } = synth({ auth }).one('ExternalSecret', 'cache-redis-sentinel-auth');
     expect(apiVersion).toBe('external-secrets.io/v1');
     expect(spec).toEqual({
       refreshInterval: '3600s',
       secretStoreRef: { name: 'vault', kind: 'ClusterSecretStore' },
       // The defaults are explicit, so that GitOps tools see no drift.
-      target: { name: 'cache-auth', creationPolicy: 'Owner', deletionPolicy: 'Retain' },
+      target: { name: 'cache-redis-sentinel-auth', creationPolicy: 'Owner', deletionPolicy: 'Retain' },
       data: [
         {
           secretKey: 'password',

@@ -191,7 +191,7 @@ function tlsAddresses({ metrics, access: { external } }: TopologySettings): stri
  */
 function addBackupPassword({ scope, settings, names, part }: TopologyContext): SecretKey {
   const existing = settings.backup?.passwordSecret;
-  const secret = { name: existing ?? names.backupSecret, key: 'password' };
+  const secret = { name: existing ?? names.backupSecret, key: 'password', isGenerated: existing === undefined };
   if (existing === undefined) {
     new GeneratedSecret(scope, 'BackupPassword', {
       ...part,

@@ -58,9 +58,9 @@ interface SentinelAuthFields {
 interface AuthFields extends AuthOptions {
   /** Reads the password from an existing Secret. */
   readonly secret?: SecretFields;
-  /** Creates an ExternalSecret, from which External Secrets Operator creates the Secret `<name>-auth`. */
+  /** Creates an ExternalSecret, from which External Secrets Operator creates the Secret `<name>-redis-sentinel-auth`. */
   readonly externalSecret?: ExternalSecretFields;
-  /** Runs a Job that creates the Secret `<name>-auth` with a random password, unless the Secret exists. */
+  /** Runs a Job that creates the Secret `<name>-auth` with random passwords, and adds those of new users. */
   readonly generated?: GeneratedFields;
   /** The password in plain text. It appears in the manifests, so it requires `allowInsecureAuth`. */
   readonly literal?: string;

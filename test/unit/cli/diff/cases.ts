@@ -109,9 +109,9 @@ export const CASES: readonly Case[] = [
     'a user with a generated password',
     'auth: { generated: {}, users: [{ name: shop }] }',
     'auth: { generated: {}, users: [{ name: shop, keys: [shop] }, { name: blog, keys: [blog] }] }',
-    'topology',
-    'danger',
-    /gets no password for blog$/,
+    'clients',
+    'change',
+    /can log in as blog/,
   ],
   [
     'the user ID',

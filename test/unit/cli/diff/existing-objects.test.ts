@@ -69,25 +69,3 @@ test.each([
   );
   expect(stdout).toBe('cache: no change\n');
 });
-
-describe('new ACL users with a generated Secret', () => {
-  const BEFORE = 'auth: { generated: {} }\nverification: true';
-  const AFTER = 'auth: { generated: {}, users: [{ name: shop }], defaultUser: used }\nverification: true';
-  const withKeys = (...keys: string[]) => {
-    const data = Object.fromEntries(keys.map((key) => [key, 'cHJpdmF0ZQ==']));
-    return diff(AFTER, BEFORE, [objectOf('Secret', 'cache-auth', { data })]);
-  };
-
-  test('are no danger if the Secret has their keys', async () => {
-    expect(await withKeys('password', 'shop', 'verification')).toMatchObject({ status: 1 });
-  });
-
-  test('get a command only for each absent key, which cannot overwrite a password', async () => {
-    const { status, stdout } = await withKeys('password', 'shop');
-    expect(status).toBe(3);
-    expect(stdout.match(/kubectl patch.*/g)).toEqual([
-      expect.stringContaining('[{"op":"test","path":"/data/verification","value":null},'),
-    ]);
-    expect(stdout).not.toContain('cHJpdmF0ZQ');
-  });
-});

@@ -6,7 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import program from 'program:programs/create-secret/main.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { Auth } from '../../../../src/index.js';
+import { labels, OWNER_KEY } from '../../../../src/contract/names.js';
+import { type ApplicationUser, Auth } from '../../../../src/index.js';
 import { type PlainObject, synth } from '../../constructs/synth.js';
 
 /** A request that the fake API server received. */
@@ -19,9 +20,9 @@ interface Call {
 
 let folder: string;
 const calls: Call[] = [];
-let answer = { status: 201, body: '{}' };
+let answers: Record<string, { status: number; body: string }> = {};
 
-/** A fake Kubernetes API server that responds with `answer`. */
+/** A fake Kubernetes API server that responds with the `answers` for each method. */
 const api = createServer((request, response) => {
   let text = '';
   request.on('data', (chunk) => {
@@ -29,7 +30,8 @@ const api = createServer((request, response) => {
   });
   request.on('end', () => {
     const { url, method, headers } = request;
-    calls.push({ url, method, authorization: headers.authorization, body: JSON.parse(text) });
+    calls.push({ url, method, authorization: headers.authorization, body: JSON.parse(text || '{}') });
+    const answer = answers[method ?? ''] ?? { status: 405, body: '{}' };
     response.writeHead(answer.status, { 'content-type': 'application/json' }).end(answer.body);
   });
 });
@@ -60,7 +62,7 @@ afterAll(() => {
 });
 
 test('creates the Secret with a random password of the requested length', async () => {
-  answer = { status: 201, body: '{}' };
+  answers = { POST: { status: 201, body: '{}' } };
   const passwords = [];
   for (let run = 0; run < 2; run++) {
     expect(await runJob()).toMatchObject({
@@ -85,15 +87,63 @@ test('creates the Secret with a random password of the requested length', async 
   expect(passwords[0]).not.toBe(passwords[1]);
 });
 
-test('succeeds without further requests if the Secret already exists', async () => {
-  answer = { status: 409, body: '{"reason":"AlreadyExists"}' };
-  const before = calls.length;
+/** Makes the fake API server report an existing Secret, and forgets the earlier requests. */
+function exists(keys: readonly string[], secretLabels?: object, patchStatus = 200): void {
+  const data = Object.fromEntries(keys.map((key) => [key, 'b2xk']));
+  calls.length = 0;
+  answers = {
+    POST: { status: 409, body: '{"reason":"AlreadyExists"}' },
+    GET: { status: 200, body: JSON.stringify({ metadata: { labels: secretLabels, resourceVersion: '7' }, data }) },
+    PATCH: { status: patchStatus, body: '{}' },
+  };
+}
+const patches = () => calls.filter(({ method }) => method === 'PATCH').map(({ body }) => body);
+const USERS = ['shop', 'blog'].map((name) => ({ name, keys: [`${name}:*`] }));
+
+test('changes nothing if the Secret has all keys', async () => {
+  exists(['password', OWNER_KEY]);
   expect(await runJob()).toMatchObject({ code: 0, output: expect.stringContaining('was left unchanged') });
-  expect(calls.length).toBe(before + 1);
+  expect(patches()).toEqual([]);
+});
+
+test.each([
+  [['password'], ['shop', 'blog', OWNER_KEY]],
+  [['password', 'shop', OWNER_KEY], ['blog']],
+])('adds only the missing passwords to its Secret with the keys %j', async (keys, added) => {
+  exists(keys, labels('cache', 'secret'));
+  expect(await runJob({}, USERS)).toMatchObject({ code: 0 });
+  const [patch] = patches();
+  expect(Object.keys(patch.stringData)).toEqual(added);
+  expect(patch).toMatchObject({
+    metadata: { resourceVersion: '7' },
+    stringData: { blog: expect.stringMatching(/^[\w-]{32}$/) },
+  });
+});
+
+test('fails, so that it is retried, if the Secret has changed since it was read', async () => {
+  exists(['password', OWNER_KEY], undefined, 409);
+  expect(await runJob({}, USERS)).toMatchObject({ code: 1, output: expect.stringContaining('HTTP 409') });
+});
+
+test.each([undefined, { 'app.kubernetes.io/instance': 'cache' }, labels('other', 'secret')])(
+  'does not adopt a Secret with the labels %j',
+  async (foreign) => {
+    exists(['password'], foreign);
+    expect(await runJob()).toMatchObject({ code: 1, output: expect.stringContaining('was not generated for') });
+    expect(patches()).toEqual([]);
+  },
+);
+
+test('the servers cannot start with a Secret that the Job has not marked', () => {
+  const { volumes } = synth({ auth: Auth.generated() }).one('StatefulSet').spec.template.spec;
+  expect(volumes.find(({ name }: PlainObject) => name === 'auth').secret).toMatchObject({
+    optional: false,
+    items: [{ key: 'password' }, { key: OWNER_KEY }],
+  });
 });
 
 test("fails with the API's reason when it is refused, and never prints the password", async () => {
-  answer = { status: 403, body: '{"reason":"Forbidden"}' };
+  answers = { POST: { status: 403, body: '{"reason":"Forbidden"}' } };
   const { code, output } = await runJob();
   expect(code).toBe(1);
   expect(output).toContain("refused to create the Secret 'cache-auth' (HTTP 403): Forbidden");
@@ -107,8 +157,13 @@ test('fails if the API server refuses the connection', async () => {
 });
 
 /** Runs the program with the environment of the synthesized Job, against the fake API server. */
-function runJob(overrides: Record<string, string> = {}): Promise<{ code: number | null; output: string }> {
-  const job = synth({ auth: Auth.generated({ length: 32 }), namespace: 'caches' }).one('Job');
+function runJob(
+  overrides: Record<string, string> = {},
+  users?: ApplicationUser[],
+): Promise<{ code: number | null; output: string }> {
+  const job = synth({ auth: Auth.generated({ length: 32, users }), namespace: 'caches' })
+    .all('Job')
+    .find(({ metadata }) => metadata.name.startsWith('cache-auth-'));
   const [container] = job.spec.template.spec.containers;
   const env = {
     ...Object.fromEntries(container.env.map(({ name, value = 'caches' }: PlainObject) => [name, value])),
