@@ -12,8 +12,7 @@ memory: 1Gi
 tls:
   secret: { name: secure-tls }
 
-# Each application and each component of the topology logs in as its own ACL user. The Secret needs the keys password,
-# shop and verification.
+# Each application logs in as its own ACL user. The Secret needs the key shop.
 auth:
   secret: { name: secure-auth }
   users:

@@ -30,6 +30,7 @@ export async function withReceivingTopology<T>(
     ...RECEIVING,
     engine: kind === 'valkey' ? Engine.valkey(version) : Engine.redis(version),
     auth: Auth.none(),
+    backup: { schedule: '0 3 * * *', to: 's3:bucket' },
     persistence,
     memory: Size.gibibytes(Math.ceil(3 * gigabytes)),
   });

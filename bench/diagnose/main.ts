@@ -24,7 +24,7 @@ export async function main([keysText = '5000000', roundsText = '3']: readonly st
     rehearsal.start();
     const master = await rehearsal.healthy();
     const { endpoints } = rehearsal;
-    const login = { password: endpoints.passwordOf(master, 'server') };
+    const login = endpoints.adminOf(master);
     const connection = Connection.open({ host: endpoints.addressOf(master), port: endpoints.redisPort, ...login });
     const send = async (command: string[]) => {
       const outcome = await connection.send(command);

@@ -102,7 +102,7 @@ function allOf(usages: Usage[], pods: readonly Pod[]): Usage[] | Pending {
 
 /** Returns the replication role of each pod that runs a server. */
 async function rolesOf(kubectl: Kubectl, pods: readonly string[]): Promise<Map<string, string>> {
-  const ask = `IFS= read -r REDISCLI_AUTH <"$RUN_DIR/passwords"; export REDISCLI_AUTH VALKEYCLI_AUTH="$REDISCLI_AUTH"
+  const ask = `REDISCLI_AUTH=$(sed -n 's/^requirepass "\\(.*\\)"$/\\1/p' "$RUN_DIR/redis.conf"); export REDISCLI_AUTH VALKEYCLI_AUTH="$REDISCLI_AUTH"
     exec "$ENGINE-cli" -p ${MASTER_PORT} ROLE`;
   const roles = new Map<string, string>();
   for (const pod of pods) {

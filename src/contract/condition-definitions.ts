@@ -15,7 +15,7 @@ export interface ConditionDefinition {
   /** How long the condition must be true before its alert fires. */
   readonly forSeconds: number;
   /** The feature without which the condition cannot be true. The alert is then omitted. */
-  readonly requires?: 'strict' | 'hasVolumes' | 'appendOnly' | 'snapshots' | 'tls' | 'keepsKeys' | 'hasUsers';
+  readonly requires?: 'strict' | 'hasVolumes' | 'appendOnly' | 'snapshots' | 'tls' | 'keepsKeys';
   /** The symptoms that `status` hides: later conditions of the table, or `ConnectionFails` for its connection tests. */
   readonly causes?: readonly string[];
   /** Whether the failure of any pod can cause the condition. `status` then reports only that failure. */
@@ -220,7 +220,6 @@ const DEFINITIONS: Record<ConditionType, ConditionDefinition> = {
     finding: 'error',
     blocksWrites: true,
     forSeconds: 60,
-    requires: 'hasUsers',
     summary: "has an ACL user that differs from the topology's",
     description:
       "A client has deleted, disabled or changed an application's ACL user on one server. That application may get WRONGPASS or NOPERM.",
@@ -365,7 +364,7 @@ const DEFINITIONS: Record<ConditionType, ConditionDefinition> = {
     summary: 'had a safety-related setting changed by a client',
     description:
       'A client changed a setting that a guarantee depends on. The agent restores such settings, and logs their names and values.',
-    fix: 'Change settings in the topology instead, and restrict applications with `auth.users`.',
+    fix: 'Change settings in the topology instead.',
   },
   ConfigurationDrift: {
     severity: 'warning',

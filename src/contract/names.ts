@@ -114,6 +114,11 @@ export function objectNames(topology: string) {
     /** The default name of the Secret with the password. Also the name of the objects that generate that Secret. */
     secret: `${topology}-auth`,
     /**
+     * The Secret with the passwords of the topology's own components. Also the name of the objects that generate that
+     * Secret, and of the NetworkPolicy for all Jobs that generate Secrets.
+     */
+    internalSecret: `${topology}-internal-auth`,
+    /**
      * The ExternalSecret and its Secret. External Secrets Operator overwrites an existing Secret, so the name is not one
      * that an application would choose.
      */

@@ -2,7 +2,7 @@ import { createHmac, timingSafeEqual } from 'node:crypto';
 
 /**
  * Signs the body of a `ReceiveOrder` request to an agent. Returns the body's HMAC-SHA256 in hexadecimal.
- * @param password the topology's password; empty with `auth: none`
+ * @param password the topology's internal password
  */
 export function signOrder(body: string, password: string): string {
   return createHmac('sha256', password).update(body).digest('hex');
@@ -11,7 +11,7 @@ export function signOrder(body: string, password: string): string {
 /**
  * Signs the body of a `SwitchoverRequest`. Returns an HMAC-SHA256 in hexadecimal.
  * @param passwordHash the SHA-256 of the sender's password in hexadecimal, because agents store only the hashes of ACL
- * users' passwords. With `auth: none`, the password is empty.
+ * users' passwords.
  */
 export function signSwitchover(topology: string, body: string, passwordHash: string): string {
   return signOrder(`switchover ${topology} ${body}`, passwordHash);

@@ -1,6 +1,11 @@
 /** The mount point of the ConfigMaps with the configuration, scripts and agent program. */
 export const CONFIG_DIR = '/etc/redis-sentinel/config';
 
+/** The mount point of the Secret with the internal password, from which the components' passwords are derived. */
+export const INTERNAL_AUTH_DIR = '/etc/redis-sentinel/internal-auth';
+
+export const INTERNAL_PASSWORD_FILE = `${INTERNAL_AUTH_DIR}/password`;
+
 /** The mount point of the Secret with the password. */
 export const AUTH_DIR = '/etc/redis-sentinel/auth';
 
@@ -22,6 +27,9 @@ export const USERS_DIR = '/etc/redis-sentinel/users';
  * passwords must be hidden from the server and the Sentinel.
  */
 export const KEPT_DIR = '/run/redis-sentinel-agent';
+
+/** The file in KEPT_DIR with the internal password in use, and a second one that is accepted, each on its own line. */
+export const KEPT_PASSWORDS_FILE = 'passwords';
 
 /** The mount point of the program that a Job or Deployment runs. */
 export const PROGRAM_DIR = '/etc/redis-sentinel/program';

@@ -50,7 +50,7 @@ export async function untilPhase(rehearsal: Rehearsal, phase: Phase): Promise<vo
 export async function sendOrder(
   rehearsal: Rehearsal,
   order: object,
-  { pod = 'cache-0', password = rehearsal.endpoints.password ?? '' } = {},
+  { pod = 'cache-0', password = rehearsal.endpoints.internalPassword } = {},
 ): Promise<{ readonly code: number } & Partial<OrderReply>> {
   const { id, nonce } = await incarnationOf(rehearsal, pod);
   const body = JSON.stringify({ id, nonce, ...order });

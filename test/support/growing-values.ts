@@ -42,7 +42,8 @@ export const GROWTHS: readonly Growth[] = [2, 10].flatMap((factor) =>
 type RunClient = (program: 'cli' | 'benchmark', args: string[]) => Promise<unknown>;
 
 export function localClient({ endpoints }: Rehearsal, master: string) {
-  const login = ['-h', endpoints.addressOf(master), '-a', endpoints.password ?? ''];
+  const { user, password } = endpoints.adminOf(master);
+  const login = ['-h', endpoints.addressOf(master), '--user', user, '-a', password];
   return (program: string, args: string[]) => promisify(execFile)(`redis-${program}`, [...login, ...args]);
 }
 

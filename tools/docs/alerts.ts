@@ -17,7 +17,6 @@ const EVERYTHING: MonitoredTopology = {
   appendOnly: true,
   snapshots: true,
   keepsKeys: true,
-  hasUsers: true,
   backlog: memoryBudget(2 ** 30).backlog,
   exporter: true,
   tls: true,

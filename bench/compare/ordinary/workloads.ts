@@ -303,8 +303,12 @@ function inParallel(traffic: Traffic, count: number, step: (redis: Redis, name: 
 
 /** Sends a request directly to a pod's server, without a timeout or a second attempt. */
 async function direct(traffic: Traffic, pod: string, request: (redis: Redis) => Promise<unknown>): Promise<void> {
-  const { addressOf, redisPort: port, password } = traffic.rehearsal.endpoints;
-  const redis = new Redis({ host: addressOf(pod), port, password, retryStrategy: () => null }).on('error', () => {});
+  const { addressOf, redisPort: port, adminOf } = traffic.rehearsal.endpoints;
+  const { user: username, password } = adminOf(pod);
+  const redis = new Redis({ host: addressOf(pod), port, username, password, retryStrategy: () => null }).on(
+    'error',
+    () => {},
+  );
   await traffic.attempt(request(redis));
   redis.disconnect();
 }

@@ -3,7 +3,6 @@ import type { cliCommand } from '../commands/operations.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { targetOf } from '../shared/target.js';
-import { printError } from '../shared/terminal.js';
 import { describeSilence, findMaster, findPod, observeRunning, runInAgent } from '../status/agents.js';
 import type { ObservedPod } from '../status/observation.js';
 import session from './session.sh';
@@ -32,11 +31,6 @@ export async function run(operand: string, args: readonly string[], options: Cli
   const pod = choosePod(await observeRunning(target.name, kubectl, timeout), options).name;
   const container = sentinel ? 'sentinel' : 'redis';
   const login = await runInAgent<CliLogin>(kubectl, pod, ['cli-login', container, ...(user ? [user] : [])]);
-  if (user === undefined && login.user !== 'default') {
-    printError(
-      `Logged in as '${login.user}', which can only read statistics, and the names and sizes of keys. Use --user to read or write values.`,
-    );
-  }
   const isInteractive = process.stdin.isTTY && process.stdout.isTTY;
   // Forward standard input only if redis-cli needs it. Otherwise kubectl would consume the input of a shell loop.
   const readsInput = args.length === 0 || args.some((arg) => READS_INPUT.includes(arg));

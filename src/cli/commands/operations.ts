@@ -81,7 +81,7 @@ export const cliCommand = topologyCommand('cli', {
   .option('--sentinel', 'connect to a Sentinel instead of a server')
   .option(
     '--user <USER>',
-    "a user from auth.users; default: 'default', or the read-only 'diagnostics' if 'default' is disabled",
+    "an application's user, such as 'default', or the read-only 'diagnostics'; default: the administrator",
   )
   .addOption(requestTimeout());
 

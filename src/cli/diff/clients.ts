@@ -43,6 +43,13 @@ export const CLIENTS: readonly DiffRule[] = [
   },
   {
     area: 'clients',
+    field: 'users.acl default',
+    read: (topology) => String(topology.configuration('users.acl').some((line) => line.startsWith('user default off'))),
+    describe: (isOff) =>
+      isOff === 'true' ? 'The default user is disabled. Clients need a user name' : 'The default user is enabled',
+  },
+  {
+    area: 'clients',
     field: 'ConfigMap REDIS_PASSWORD_SECRET_NAME, REDIS_USERS_JSON',
     read: (topology) => topology.clientVariable('REDIS_USERS_JSON') ?? serverPasswordLocation(topology),
     describe: (to, from, sides) =>
@@ -172,8 +179,17 @@ function userChange({ before, after }: DiffSides): string | RuleFinding {
   );
   if (old.length === 0) {
     const message = `Applications log in as ${now.join(', ')} instead of the default user`;
-    // If the old pods have none of the users, the change skips a stage, which another rule reports.
-    return withNewUsers(message, known.length > 0 ? now.filter((name) => !known.includes(name)) : [], after);
+    if (known.length > 0)
+      return withNewUsers(
+        message,
+        now.filter((name) => !known.includes(name)),
+        after,
+      );
+    const advice = 'To avoid that, first apply the users with `defaultUser: used`. See docs/day-2.md#turn-on-acl-users';
+    return {
+      message,
+      overlap: { outcome: 'outage', message: "These logins fail until the master's pod is replaced", advice },
+    };
   }
   if (now.length === 0) return `Applications log in as the default user instead of ${old.join(', ')}`;
   const removed = old.filter((name) => !now.includes(name));

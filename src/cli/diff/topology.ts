@@ -1,4 +1,5 @@
 import type { Container } from 'kubernetes-types/core/v1.js';
+import { VOLUMES } from '../../constructs/kube/container.js';
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
 import { tagOf } from '../../contract/versions/images.js';
 import { isAtLeast } from '../../contract/versions/version.js';
@@ -44,6 +45,13 @@ const SETTINGS: readonly DiffRule[] = [
     ),
   },
   ...STAGED_FEATURES.map(stageRule),
+  {
+    area: 'topology',
+    field: 'StatefulSet volume internal-auth',
+    read: ({ pod }) =>
+      pod && (pod.volumes?.find(({ name }) => name === VOLUMES.internalAuth)?.secret?.secretName ?? ''),
+    describe: ifBoth(describeInternalSecret),
+  },
   passwordRule('PASSWORD_FILE', 'Servers'),
   passwordRule('SENTINEL_PASSWORD_FILE', 'Sentinels'),
   {
@@ -75,6 +83,22 @@ function needsDowntime(message: string, risk: string): RuleFinding {
   return { message, overlap: { outcome: 'outage', message: `During a rolling update, ${risk}`, advice } };
 }
 
+/** @param to the name of the Secret with the internal password. It is empty for a release that has no such Secret. */
+function describeInternalSecret(to: string, from: string): RuleFinding {
+  const risk = 'old and new pods cannot log in to each other';
+  if (to === '') return needsDowntime("The applications' password becomes the administrator's", risk);
+  if (from === '') {
+    return needsDowntime(
+      `The topology's components get their own passwords, from the Secret ${to}. The default user keeps its password, and loses the administrative commands`,
+      risk,
+    );
+  }
+  return {
+    message: `The internal password comes from the Secret ${to} instead of ${from}`,
+    overlap: { message: 'Both must contain the same passwords during the rolling update' },
+  };
+}
+
 function passwordRule(variable: string, owners: string): DiffRule {
   return {
     area: 'topology',
@@ -82,10 +106,7 @@ function passwordRule(variable: string, owners: string): DiffRule {
     // Without a setting of their own, the Sentinels share the servers' password.
     read: (topology) => ((topology.setting(variable) ?? topology.setting('PASSWORD_FILE')) === 'none' ? 'no' : 'a'),
     describe: (to) =>
-      needsDowntime(
-        `${owners} require ${to} password`,
-        'pods with and without a password cannot connect to each other',
-      ),
+      needsDowntime(`${owners} require ${to} password`, 'a client cannot log in to both the old and the new pods'),
   };
 }
 

@@ -1,20 +1,23 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { TLS_FILES } from '../../constructs/kube/pod-template.js';
+import { KEPT_PASSWORDS_FILE } from '../../contract/paths.js';
 import { MEMBER_REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import type { TlsConnectOptions } from '../../redis/endpoint.js';
+import { ADMIN_USER, internalLogin } from '../../redis/internal-users.js';
 import { nameOf } from './addresses.js';
 import type { RehearsedManifest } from './manifest.js';
 import type { LocalPod } from './pod.js';
-import { REHEARSAL_USER, type SecretValue } from './pod-files.js';
 
 /** The addresses, ports and credentials for connecting to servers and Sentinels that run as local processes. */
 export interface RehearsalEndpoints {
   readonly masterName: string;
-  /** The ACL user to authenticate as. @default - the default user */
+  /** The ACL user for clients. It is the default user (undefined), or the administrator if that user is disabled. */
   readonly user?: string;
   readonly password?: string;
   readonly sentinelPassword?: string;
+  /** The internal password in the Secret, which signs requests to agents. */
+  readonly internalPassword: string;
   /** The CA bundle and client certificate. Undefined if the topology does not use TLS. */
   readonly tls?: Pick<TlsConnectOptions, 'ca' | 'cert' | 'key'>;
   /** Returns the TLS settings for one pod. They can differ between pods while TLS is being turned on or off. */
@@ -35,10 +38,8 @@ export interface RehearsalEndpoints {
   readonly servers: readonly string[];
   readonly sentinels: readonly string[];
   addressOf(pod: string): string;
-  /** The ACL user to authenticate as on one pod. */
-  userOf(pod: string): string | undefined;
-  /** Returns the password for one pod's server or Sentinel. Passwords can differ between pods during a rotation. */
-  passwordOf(pod: string, part: 'server' | 'sentinel'): string | undefined;
+  /** Returns the administrator's login for a pod's server and Sentinel. It can differ between pods during a rotation. */
+  adminOf(pod?: string): { readonly user: string; readonly password: string };
   ready(pod: string): Promise<boolean>;
 }
 
@@ -49,13 +50,12 @@ export interface RehearsalEndpoints {
 export function endpointsOf(
   applied: () => RehearsedManifest,
   pods: ReadonlyMap<string, LocalPod>,
-  secret: SecretValue,
   addressOf: (pod: string) => string,
 ): RehearsalEndpoints {
   const manifest = applied();
-  const userOf = (pod = '') => (hasUsers(pods.get(pod)?.context.manifest ?? applied()) ? REHEARSAL_USER : undefined);
-  const passwordIn = (part: 'server' | 'sentinel', first = '') =>
-    userOf(first) ? secret.passwordSeed : passwordOf([pods.get(first), ...pods.values()], part);
+  const internalPassword = () => passwordOf(pods.values(), ['INTERNAL_PASSWORD_FILE']) ?? '';
+  const adminOf = (pod = '') => internalLogin(ADMIN_USER, usedInternalPassword(pods.get(pod)) ?? internalPassword());
+  const admin = () => (applied().isDefaultUserDisabled ? adminOf() : undefined);
   return {
     masterName: manifest.declared('MASTER_NAME', 'mymaster'),
     ...portsOf(manifest),
@@ -63,27 +63,25 @@ export function endpointsOf(
     sentinels: manifest.sentinels.map(({ name }) => name),
     addressOf,
     get password() {
-      return passwordIn('server');
+      return admin()?.password ?? passwordOf(pods.values(), ['PASSWORD_FILE']);
     },
     get sentinelPassword() {
-      return passwordIn('sentinel');
+      return admin()?.password ?? passwordOf(pods.values(), ['SENTINEL_PASSWORD_FILE', 'PASSWORD_FILE']);
+    },
+    get internalPassword() {
+      return internalPassword();
     },
     get user() {
-      return userOf();
+      return admin()?.user;
     },
     get tls() {
       return tlsOf(pods.values());
     },
-    userOf,
-    passwordOf: (pod, part) => passwordIn(part, pod),
+    adminOf,
     tlsOf: (pod) => (usesTls(pods.get(pod)) ? tlsOf(pods.values()) : undefined),
     podAt: (host) => [...pods.keys()].find((pod) => [addressOf(pod), nameOf(addressOf(pod))].includes(host)),
     ready: async (pod) => (await pods.get(pod)?.isReady()) ?? false,
   };
-}
-
-function hasUsers(manifest: RehearsedManifest): boolean {
-  return manifest.declared('DEFAULT_USER', '') !== '';
 }
 
 export function portsOf(manifest: RehearsedManifest) {
@@ -99,15 +97,20 @@ export function portsOf(manifest: RehearsedManifest) {
   };
 }
 
+/** Reads the internal password that a pod's agent has put into use. */
+function usedInternalPassword(pod: LocalPod | undefined): string | undefined {
+  const dir = pod?.containers.find(({ plan }) => plan.env.KEPT_DIR !== undefined)?.plan.env.KEPT_DIR;
+  const file = dir && join(dir, KEPT_PASSWORDS_FILE);
+  return file && existsSync(file) ? readFileSync(file, 'utf8').split('\n')[0] : undefined;
+}
+
 /**
- * Reads the server or Sentinel password from the first pod that has a password file. Returns undefined if no pod has
- * such a file.
+ * Reads a password from the first pod that has its file. Returns undefined if no pod has such a file.
+ * @param variables the variables with the file's path. The first one that is set counts.
  */
-function passwordOf(pods: Iterable<LocalPod | undefined>, part: 'server' | 'sentinel'): string | undefined {
-  const containers = [...pods].flatMap((pod) => pod?.containers ?? []);
-  const files = containers.map(({ plan: { env } }) =>
-    part === 'sentinel' ? (env.SENTINEL_PASSWORD_FILE ?? env.PASSWORD_FILE) : env.PASSWORD_FILE,
-  );
+function passwordOf(pods: Iterable<LocalPod>, variables: readonly string[]): string | undefined {
+  const containers = [...pods].flatMap((pod) => pod.containers);
+  const files = containers.map(({ plan: { env } }) => variables.map((name) => env[name]).find(Boolean));
   const file = files.find((path) => path !== undefined && existsSync(path));
   return file && readFileSync(file, 'utf8').replace(/\n+$/, '');
 }

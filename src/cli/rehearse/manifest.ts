@@ -69,8 +69,17 @@ export class RehearsedManifest {
   }
 
   get serverConfiguration(): string {
+    return this.configurationFile(SERVER_CONFIGURATION);
+  }
+
+  /** Whether ACL users have replaced the default user. */
+  get isDefaultUserDisabled(): boolean {
+    return /^user default off/m.test(this.configurationFile('users.acl'));
+  }
+
+  private configurationFile(file: string): string {
     const maps = (this.servers[0]?.spec.volumes ?? []).flatMap(configMapsIn);
-    const found = maps.map(({ name = '' }) => this.content('ConfigMap', name)?.[SERVER_CONFIGURATION]);
+    const found = maps.map(({ name = '' }) => this.content('ConfigMap', name)?.[file]);
     return String(found.find((content) => content !== undefined) ?? '');
   }
 

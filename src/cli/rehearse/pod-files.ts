@@ -2,6 +2,7 @@ import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ConfigMapProjection, Container as ContainerSpec, KeyToPath, Volume } from 'kubernetes-types/core/v1.js';
 import { VOLUMES } from '../../constructs/kube/container.js';
+import { OWNER_KEY } from '../../contract/names.js';
 import { configMapsIn } from '../shared/kubernetes.js';
 import type { Modules } from './binaries.js';
 import { contentOf, type IssuedCertificate } from './certificates.js';
@@ -13,25 +14,18 @@ type MountedFile = [name: string, content: string | Buffer];
 export interface SecretValue {
   /** A random string from which passwords are derived for Secrets that are not in the manifest. */
   readonly passwordSeed: string;
-  /** The passwords that were changed during the run, by Secret key. The key `''` is the fallback for all other keys. */
+  /** The passwords that were changed during the run, by `SECRET/KEY` or by key. The key `''` is the fallback for all other keys. */
   readonly changed: Map<string, string>;
   /** The certificate to use if the manifest does not contain the TLS Secret. */
   certificate?: IssuedCertificate;
 }
 
 /**
- * The ACL user for a local run's own connections, if the topology defines ACL users. This user is appended to the ACL
- * files with all permissions, so the topology's users need no changes.
- */
-export const REHEARSAL_USER = 'rehearsal';
-const USER_FILES = ['users.acl', 'sentinel-users.acl'];
-
-/**
  * Emulates a pod's volumes as local folders, `<folder>/<volume>`. PVCs keep their data when the pod is recreated. All
  * other volumes are rebuilt at each start.
  *
- * The files differ from the manifest's ConfigMaps and Secrets in three ways: module paths point to local files, the ACL
- * files include `REHEARSAL_USER`, and passwords that were changed during the run have their new values.
+ * The files differ from the manifest's ConfigMaps and Secrets in two ways: module paths point to local files, and
+ * passwords that were changed during the run have their new values.
  */
 export class PodFiles {
   constructor(
@@ -101,10 +95,9 @@ export class PodFiles {
       return this.secretFiles(secretName, items, optional);
     }
     if (volume.projected) {
-      const files = (volume.projected.sources ?? []).flatMap(({ secret }) =>
+      return (volume.projected.sources ?? []).flatMap(({ secret }) =>
         secret ? this.secretFiles(secret.name ?? '', secret.items, secret.optional) : [],
       );
-      return [...files, [REHEARSAL_USER, this.secret.passwordSeed]];
     }
     throw new Error(
       `volume '${volume.name}' of pod '${this.plan.name}' has a type that a rehearsal does not support. Use ` +
@@ -115,10 +108,10 @@ export class PodFiles {
   private configFiles(volume: string, { name = '', items }: ConfigMapProjection): MountedFile[] {
     const content = this.manifest.content('ConfigMap', name);
     if (!content) throw new Error(`volume '${volume}' refers to ConfigMap '${name}', which is not in the manifest`);
-    return select(content, items, `ConfigMap '${name}'`).map(([file, text]) => {
-      if (USER_FILES.includes(file)) return [file, `${text}user ${REHEARSAL_USER} ~* &* +@all\n`];
-      return [file, file === SERVER_CONFIGURATION ? this.modules.localize(String(text)) : text];
-    });
+    return select(content, items, `ConfigMap '${name}'`).map(([file, text]) => [
+      file,
+      file === SERVER_CONFIGURATION ? this.modules.localize(String(text)) : text,
+    ]);
   }
 
   private certificateFiles({ secretName = '', items = [], optional }: NonNullable<Volume['secret']>): MountedFile[] {
@@ -134,9 +127,13 @@ export class PodFiles {
     const keys = items?.map(({ key }) => key) ?? ['password'];
     const { passwordSeed, changed } = this.secret;
     const generated = Object.fromEntries(keys.map((key) => [key, `${passwordSeed}.${name}.${key}`]));
-    const original = this.manifest.content('Secret', name) ?? generated;
+    // The Job that marks a generated Secret does not run locally.
+    const original = { [OWNER_KEY]: this.manifest.topology, ...(this.manifest.content('Secret', name) ?? generated) };
     const now = Object.fromEntries(
-      Object.entries(original).map(([key, value]) => [key, changed.get(key) ?? changed.get('') ?? value]),
+      Object.entries(original).map(([key, value]) => [
+        key,
+        changed.get(`${name}/${key}`) ?? changed.get(key) ?? changed.get('') ?? value,
+      ]),
     );
     return select(now, items, `Secret '${name}'`, optional);
   }

@@ -140,7 +140,7 @@ export class Rehearsal {
     this.provideCertificate();
     for (const name of this.hosts.keys()) this.recreatePod(name);
     this.verification = applied.verification && this.podOf(applied.verification);
-    this.endpoints = endpointsOf(() => this.applied, this.localPods, this.secret, this.addressOf);
+    this.endpoints = endpointsOf(() => this.applied, this.localPods, this.addressOf);
     this.notes = [...notesOn(applied, this.binaries), ...this.modules.notesOn(applied.serverConfiguration)];
     this.view = new RehearsalView(this.endpoints);
     // The containers run in their own sessions, so they would otherwise outlive this process.

@@ -56,7 +56,7 @@ export function discoveryOf(
   };
 }
 
-/** Sends commands directly to the server or Sentinel of a locally emulated pod. The methods take the pod's name. */
+/** Sends commands as the administrator directly to the server or Sentinel of a locally emulated pod. The methods take the pod's name. */
 export class RehearsalView {
   constructor(private readonly endpoints: RehearsalEndpoints) {}
 
@@ -154,11 +154,9 @@ export class RehearsalView {
   }
 
   private async ask(pod: string, port: number, command: string[], timeoutMs = COMMAND_TIMEOUT_MS): Promise<Reply> {
-    const part = port === this.endpoints.sentinelPort ? 'sentinel' : 'server';
-    const password = this.endpoints.passwordOf(pod, part);
     const tls = this.endpoints.tlsOf(pod);
     const outcome = await ask(
-      { host: this.endpoints.addressOf(pod), port, user: this.endpoints.userOf(pod), password, tls },
+      { host: this.endpoints.addressOf(pod), port, ...this.endpoints.adminOf(pod), tls },
       command,
       timeoutMs,
     );

@@ -42,16 +42,7 @@ export const TLS_STAGES: StagedFeature = {
   optionalStage: (servers) => (agentVariableOf(servers, 'HOLDS_REPLIES') === 'yes' ? 2 : undefined),
 };
 
-const USER_STAGES: StagedFeature = {
-  name: 'ACL users',
-  field: 'agent DEFAULT_USER',
-  stages: ['no `users`', '`defaultUser: used`', '`defaultUser: open`', '`users` without `defaultUser`'],
-  applicationStage: 2,
-  guide: 'docs/day-2.md#turn-on-acl-users',
-  stageOf: (servers) => ['used', 'open', 'closed'].indexOf(agentVariableOf(servers, 'DEFAULT_USER') ?? '') + 1,
-};
-
-export const STAGED_FEATURES = [USER_STAGES, TLS_STAGES] as const;
+export const STAGED_FEATURES = [TLS_STAGES] as const;
 
 /** Returns the index of the next stage that `servers` must not skip. */
 export function nextStage(feature: StagedFeature, servers: Workload, direction: 1 | -1): number {

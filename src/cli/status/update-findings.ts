@@ -102,7 +102,7 @@ function podNamesOf({ metadata, spec }: Workload): string[] {
   return Array.from({ length: spec.replicas ?? 1 }, (_, ordinal) => `${metadata.name}-${ordinal}`);
 }
 
-/** Reports the stage of turning ACL users or TLS on or off, whether that stage is complete, and the next commit. */
+/** Reports the stage of turning TLS on or off, whether that stage is complete, and the next commit. */
 export function* stageFindings({ objects, pods }: Pick<Observation, 'objects' | 'pods'>): Generator<Finding> {
   const workloads = (objects?.found ?? []).filter(({ kind }) => /^(StatefulSet|Deployment)$/.test(kind)) as Workload[];
   const servers = workloads.find(isServerSet);

@@ -198,11 +198,6 @@ export interface Verification {
 /** Synthesizes a topology's verification Job, even if its file does not enable `verification`. */
 export function verificationOf(props: NamedProps): Verification {
   const verification = props.verification || true;
-  if (props.auth?.users && !props.verification) {
-    throw new Error(
-      `The topology '${props.name}' sets 'auth.users' but not 'verification', so there is no ACL user for the verification Job. Set 'verification: true', and apply the manifests.`,
-    );
-  }
   const { objects } = topologyManifest({ name: props.name, file: '', props: { ...props, verification } });
   const isVerification = ({ metadata }: KubeObject) => metadata.labels?.[COMPONENT] === 'verification';
   const job = objects.find((object) => object.kind === 'Job' && isVerification(object));

@@ -37,9 +37,11 @@ export function redisTemplate({ auth, tls, holdsReplies }: TemplateFacts, settin
       '<load-directives>',
     ],
     [
-      ...passwordLines(auth, auth.servers, 'users.acl'),
-      ...(logsInAsUser(auth) ? ['masteruser <replication-user>'] : []),
-      ...(auth.servers ? ['masterauth <replication-password>'] : []),
+      requirepassLine(auth),
+      "# The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.",
+      '<acl-users>',
+      'masteruser <replication-user>',
+      'masterauth <replication-password>',
     ],
     [
       '# Every server starts as a replica without a master, so an empty server cannot wipe the others.',
@@ -55,8 +57,7 @@ export function redisTemplate({ auth, tls, holdsReplies }: TemplateFacts, settin
  * Returns the template for `sentinel.conf`.
  * @param settings The directives that are the same in every pod, from `SentinelConfig`.
  */
-export function sentinelTemplate({ masterName, quorum, auth, tls }: TemplateFacts, settings: string): string {
-  const hasPassword = auth.sentinels === 'same' ? auth.servers : auth.sentinels === 'own';
+export function sentinelTemplate({ masterName, quorum, tls }: TemplateFacts, settings: string): string {
   return paragraphs(
     [
       HEADER,
@@ -75,11 +76,13 @@ export function sentinelTemplate({ masterName, quorum, auth, tls }: TemplateFact
       settings.trimEnd(),
     ],
     [
-      ...passwordLines(auth, hasPassword, 'sentinel-users.acl'),
-      ...(logsInAsUser(auth) ? ['sentinel sentinel-user <peer-user>'] : []),
-      ...(hasPassword ? ['sentinel sentinel-pass <peer-password>'] : []),
-      ...(logsInAsUser(auth) ? [`sentinel auth-user ${masterName} <server-user>`] : []),
-      ...(auth.servers ? [`sentinel auth-pass ${masterName} <server-password>`] : []),
+      '# The users in sentinel-users.acl, with hashes of their passwords. They replace requirepass, because Sentinel',
+      '# keeps this file on the volume.',
+      '<acl-users>',
+      'sentinel sentinel-user <peer-user>',
+      'sentinel sentinel-pass <peer-password>',
+      `sentinel auth-user ${masterName} <server-user>`,
+      `sentinel auth-pass ${masterName} <server-password>`,
     ],
     [
       `sentinel config-epoch ${masterName} <config-epoch>`,
@@ -91,19 +94,9 @@ export function sentinelTemplate({ masterName, quorum, auth, tls }: TemplateFact
   );
 }
 
-/** Returns the lines that make clients log in. */
-function passwordLines({ users }: AuthFacts, hasPassword: boolean, aclFile: string): string[] {
-  if (users) return [`# The users in ${aclFile}, with hashes of their passwords, replace requirepass.`, '<acl-users>'];
-  return [
-    hasPassword ? 'requirepass <password>' : "# There is no requirepass, because 'auth' turns this password off.",
-    "# The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.",
-    '<acl-users>',
-  ];
-}
-
-/** Whether servers and Sentinels log in to each other as ACL users instead of as the default user. */
-function logsInAsUser({ users }: AuthFacts): boolean {
-  return users !== undefined && users !== 'used';
+function requirepassLine({ servers, isClosed }: AuthFacts): string {
+  if (isClosed) return "# There is no requirepass, because the users in 'auth.users' replace the default user.";
+  return servers ? 'requirepass <password>' : "# There is no requirepass, because 'auth' turns this password off.";
 }
 
 /** Returns the address, port and TLS lines. With TLS, the plaintext port is open only during a transition. */

@@ -163,10 +163,11 @@ const STARTED: Probe = {
   failureThreshold: 600,
 };
 
-function authVolumes({ servers, sentinels, users, hasBackupUser }: AuthFacts) {
+function authVolumes({ servers, sentinels }: AuthFacts) {
   return [
+    'internalAuth' as const,
     ...(servers ? (['auth'] as const) : []),
     ...(sentinels === 'own' ? (['sentinelAuth'] as const) : []),
-    ...(users || hasBackupUser ? (['users', 'kept'] as const) : []),
+    ...(['users', 'kept'] as const),
   ];
 }

@@ -2,6 +2,7 @@ import { Duration, type Size, SizeRoundingBehavior } from 'cdk8s';
 import {
   CONFIG_DIR,
   DATA_DIR,
+  INTERNAL_PASSWORD_FILE,
   KEPT_DIR,
   PASSWORD_FILE,
   RUN_DIR,
@@ -58,17 +59,13 @@ interface TlsFacts {
   readonly transition?: TlsTransition;
 }
 
-/** The passwords and users that a topology has. */
+/** The passwords of the `default` user. */
 export interface AuthFacts {
   readonly servers: boolean;
   /** Whether the Sentinels have the servers' password, their own, or none. */
   readonly sentinels: 'same' | 'own' | 'none';
-  /** The value of `auth.defaultUser`. Undefined if the topology has no ACL users. */
-  readonly users?: 'closed' | 'open' | 'used';
-  /** The ACL user that may request a switchover. Undefined unless the topology has a switchover drill. */
-  readonly drillUser?: string;
-  /** Whether the ACL user `backup` exists. It does not require `auth.users`. @default false */
-  readonly hasBackupUser?: boolean;
+  /** Whether the `default` user is disabled. @default false */
+  readonly isClosed?: boolean;
 }
 
 /**
@@ -149,17 +146,8 @@ function tlsVariables({ clients, transition }: TlsFacts): Record<string, string 
   };
 }
 
-function passwordFiles({ servers, sentinels, users, drillUser, hasBackupUser }: AuthFacts): Record<string, string> {
-  const file = servers ? PASSWORD_FILE : 'none';
-  if (users)
-    return {
-      PASSWORD_FILE: file,
-      USERS_DIR,
-      KEPT_DIR,
-      DEFAULT_USER: users,
-      ...(drillUser && { DRILL_USER: drillUser }),
-    };
-  const common = { PASSWORD_FILE: file, ...(hasBackupUser && { USERS_DIR, KEPT_DIR }) };
+function passwordFiles({ servers, sentinels }: AuthFacts): Record<string, string> {
+  const common = { INTERNAL_PASSWORD_FILE, PASSWORD_FILE: servers ? PASSWORD_FILE : 'none', USERS_DIR, KEPT_DIR };
   if (sentinels === 'same') return common;
   return { ...common, SENTINEL_PASSWORD_FILE: sentinels === 'own' ? SENTINEL_PASSWORD_FILE : 'none' };
 }

@@ -1,5 +1,5 @@
 import type { Duration } from 'cdk8s';
-import { BACKUP_USER, INTERNAL_USERS } from '../../redis/internal-users.js';
+import { BACKUP_USER, INTERNAL_USERS, VERIFICATION_USER } from '../../redis/internal-users.js';
 import type { SecretKey } from '../kube/pod-set.js';
 import { type NamedSecret, type NameOrResource, nameOf } from '../kube/reference.js';
 
@@ -11,8 +11,8 @@ import { type NamedSecret, type NameOrResource, nameOf } from '../kube/reference
  */
 export class SentinelAuth {
   /**
-   * Runs the Sentinels without a password, for clients that cannot send one, such as Harbor's jobservice. Requires
-   * either a NetworkPolicy that restricts clients, or `allowInsecureAuth`.
+   * Runs the Sentinels without a password, for clients that cannot send one, such as Harbor's jobservice. Those
+   * clients can only look up servers and subscribe to events.
    */
   static none(): SentinelAuth {
     return new SentinelAuth(undefined);
@@ -52,15 +52,14 @@ export interface AuthOptions {
    */
   readonly sentinels?: SentinelAuth;
   /**
-   * ACL users for applications. If set, the topology's own components also log in as least-privilege users. The
-   * components' passwords are derived from the topology's password.
-   * @default - all clients log in as the `default` user, with all permissions
+   * ACL users for applications, each with its own password, keys and commands.
+   * @default - all applications log in as the `default` user, which has all data commands and no administrative ones
    */
   readonly users?: readonly ApplicationUser[];
   /**
    * The state of the Redis `default` user if `users` is set. `closed` disables the user. With `open`, clients can log
-   * in as that user with the topology's password. `used` is like `open`, but the topology's own components also log in
-   * as that user.
+   * in as that user with the topology's password. `used` is like `open`, but `bind()` and the client settings still
+   * give applications that login.
    * @default closed
    */
   readonly defaultUser?: DefaultUser;
@@ -118,7 +117,7 @@ export type AuthSource =
   | { readonly kind: 'literal'; readonly password: string };
 
 /**
- * The source of the password for servers and Sentinels.
+ * The source of the password with which applications log in to servers and Sentinels.
  *
  * A password is never generated at synth time, because it would change with every synth and end up in version control.
  *
@@ -241,20 +240,16 @@ export interface UserSecret {
 
 /**
  * The state of the Redis `default` user if there are ACL users. `closed` disables it. `open` enables it. `used` enables
- * it, and makes the topology's components log in with it. To add users to a running topology, roll out `used`, then
- * `open`, then `closed`.
+ * it, and `bind()` and the client settings still give applications that login.
  * @useDeclaredType
  */
 export type DefaultUser = (typeof DEFAULT_USERS)[number];
 export const DEFAULT_USERS = ['closed', 'open', 'used'] as const;
 
-/** The ACL user of the verification Job. */
-export const VERIFICATION_USER = 'verification';
-
 /** The names that application users may not have. */
 export const RESERVED_USERS: readonly string[] = ['default', ...INTERNAL_USERS, BACKUP_USER, VERIFICATION_USER];
 
-/** An ACL user whose password is stored in a Secret instead of being derived from the topology's password. */
+/** An ACL user whose password is stored in a Secret instead of being derived from the internal password. */
 export interface ListedUser {
   readonly name: string;
   readonly secret: SecretKey;

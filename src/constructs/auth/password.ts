@@ -5,13 +5,13 @@ import { objectNames } from '../../contract/names.js';
 import type { ContainerResources } from '../kube/container.js';
 import { KubeSecret } from '../kube/k8s.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
-import type { SecretKey, Secrets } from '../kube/pod-set.js';
-import { type Auth, type AuthSource, type ListedUser, VERIFICATION_USER } from './auth.js';
+import type { DefaultUserSecrets, SecretKey } from '../kube/pod-set.js';
+import type { Auth, AuthSource, ListedUser } from './auth.js';
 import { GeneratedSecret } from './generated-secret.js';
 
 export interface PasswordProps extends PartProps {
   readonly auth: Auth;
-  /** The ACL users whose passwords are stored in Secrets, instead of being derived from the topology's password. */
+  /** The applications' ACL users. */
   readonly listed: readonly ListedUser[];
   /** The default image of the Job that generates the password. */
   readonly image: string;
@@ -25,7 +25,7 @@ export interface PasswordProps extends PartProps {
  */
 export class Password extends Construct {
   /** The Secrets from which pods read the passwords. */
-  readonly secrets: Secrets;
+  readonly secrets: DefaultUserSecrets;
 
   constructor(scope: Construct, id: string, props: PasswordProps) {
     super(scope, id);
@@ -68,22 +68,17 @@ export class Password extends Construct {
   }
 }
 
-/**
- * Returns the application users, each with the Secret key of its password. If `withVerification` is true, the list also
- * includes the user of the verification Job.
- */
-export function listedUsers(topology: string, auth: Auth, withVerification: boolean): ListedUser[] {
+/** Returns the application users, each with the Secret key of its password. */
+export function listedUsers(topology: string, auth: Auth): ListedUser[] {
   const servers = secretOf(topology, auth.source);
   if (!servers || !auth.users) return [];
-  const listed = auth.users.map(({ name, secret = {} }) => ({
+  return auth.users.map(({ name, secret = {} }) => ({
     name,
     secret: { name: secret.name ?? servers.name, key: secret.key ?? (secret.name === undefined ? name : 'password') },
   }));
-  const verification = { name: VERIFICATION_USER, secret: { name: servers.name, key: VERIFICATION_USER } };
-  return withVerification ? [...listed, verification] : listed;
 }
 
-export function secretsOf(topology: string, { source, sentinels }: Auth): Secrets {
+export function secretsOf(topology: string, { source, sentinels }: Auth): DefaultUserSecrets {
   const servers = secretOf(topology, source);
   // A Secret that the user provides may lack the key. The pods then start anyway, and log what is missing.
   const others = sentinels?.secret && { ...sentinels.secret, optional: true };

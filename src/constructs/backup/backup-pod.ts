@@ -93,11 +93,11 @@ export interface TopologyAccess {
 
 /**
  * Returns the variables and volumes for connecting as the ACL user `backup`, which can replicate but not write. The
- * topology's own password is not mounted.
+ * internal password is not mounted.
  */
 export function readOnlyAccess(props: BackupPodProps): TopologyAccess {
   const { secrets, tls } = props;
-  const password = secrets.users?.[BACKUP_USER];
+  const password = secrets.users[BACKUP_USER];
   return {
     env: variables({
       TOPOLOGY: props.topology,

@@ -5,6 +5,7 @@ import {
   DATA_DIR,
   EXPORTER_DIR,
   HOSTS_FILE,
+  INTERNAL_AUTH_DIR,
   KEPT_DIR,
   RUN_DIR,
   SENTINEL_AUTH_DIR,
@@ -37,6 +38,7 @@ export const EXPORTER = 'exporter';
 /** The names of the volumes in server and Sentinel pods. */
 export const VOLUMES = {
   config: 'config',
+  internalAuth: 'internal-auth',
   auth: 'auth',
   sentinelAuth: 'sentinel-auth',
   tls: 'tls',
@@ -49,6 +51,7 @@ export const VOLUMES = {
 
 const MOUNTS = {
   config: { name: VOLUMES.config, mountPath: CONFIG_DIR, readOnly: true },
+  internalAuth: { name: VOLUMES.internalAuth, mountPath: INTERNAL_AUTH_DIR, readOnly: true },
   auth: { name: VOLUMES.auth, mountPath: AUTH_DIR, readOnly: true },
   sentinelAuth: { name: VOLUMES.sentinelAuth, mountPath: SENTINEL_AUTH_DIR, readOnly: true },
   tls: { name: VOLUMES.tls, mountPath: TLS_DIR, readOnly: true },

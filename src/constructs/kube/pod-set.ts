@@ -20,14 +20,20 @@ export interface SecretKey extends NamedSecret {
   readonly isGenerated?: boolean;
 }
 
-/** The Secret keys that hold a topology's passwords. */
-export interface Secrets {
-  /** The password of the servers. @default - there is no password */
+/** The Secret keys that hold the passwords of the `default` user. */
+export interface DefaultUserSecrets {
+  /** The password on the servers. @default - there is no password */
   readonly servers?: SecretKey;
-  /** The password of the Sentinels. It can be the same key as `servers`. @default - no password */
+  /** The password on the Sentinels. It can be the same key as `servers`. @default - no password */
   readonly sentinels?: SecretKey;
-  /** The passwords of ACL users, by user name. @default - no ACL users */
-  readonly users?: Readonly<Record<string, SecretKey>>;
+}
+
+/** The Secret keys that hold a topology's passwords. */
+export interface Secrets extends DefaultUserSecrets {
+  /** The internal password, from which the passwords of the topology's own components are derived. */
+  readonly internal: SecretKey;
+  /** The passwords of the other ACL users, by user name. */
+  readonly users: Readonly<Record<string, SecretKey>>;
 }
 
 /** The persistent volume of each pod. */
@@ -130,6 +136,7 @@ function withGvisorMount({ pod, container }: PodSetProps): PodSetProps['pod'] {
 function volumes(props: PodSetProps): Volume[] {
   return [
     configMapsVolume(VOLUMES.config, props.config),
+    ...secretVolume(VOLUMES.internalAuth, props.secrets.internal, props),
     ...secretVolume(VOLUMES.auth, props.secrets.servers, props),
     ...(hasSeparateSentinelSecret(props.secrets)
       ? secretVolume(VOLUMES.sentinelAuth, props.secrets.sentinels, props)
@@ -144,7 +151,7 @@ function volumes(props: PodSetProps): Volume[] {
 }
 
 /** Whether the Sentinels have a password in a different Secret key than the servers. */
-export function hasSeparateSentinelSecret({ servers, sentinels }: Secrets): boolean {
+export function hasSeparateSentinelSecret({ servers, sentinels }: DefaultUserSecrets): boolean {
   return sentinels !== undefined && (servers?.name !== sentinels.name || servers.key !== sentinels.key);
 }
 
@@ -171,11 +178,10 @@ export function secretVolume(name: string, secret: SecretKey | undefined, { pod 
  * Returns a volume with one password file per user, and an in-memory volume that only the agent mounts. If a user's
  * Secret key is missing, the pod still starts. The agent logs the missing key, and rejects logins as that user.
  */
-function usersVolume({ secrets: { users = {} }, pod }: PodSetProps): Volume[] {
+function usersVolume({ secrets: { users }, pod }: PodSetProps): Volume[] {
   const items = new Map<string, { key: string; path: string }[]>();
   for (const [path, { name, key }] of Object.entries(users))
     items.set(name, [...(items.get(name) ?? []), { key, path }]);
-  if (items.size === 0) return [];
   const generated = Object.entries(users).filter(([, { isGenerated }]) => isGenerated);
   const sources = [
     ...[...items].map(([name, one]) => ({ secret: { name, optional: true, items: one } })),

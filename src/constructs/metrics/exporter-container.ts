@@ -6,10 +6,7 @@ import type { PodSetProps } from '../kube/pod-set.js';
 import { TLS_FILES } from '../kube/pod-template.js';
 import type { Listener } from '../network/topology-network-policy.js';
 
-/**
- * The exporter's port. Only metrics collectors may connect to it, because the exporter reveals the size of any Redis
- * key on request.
- */
+/** The exporter's port. Only metrics collectors may connect to it. */
 export const EXPORTER_LISTENERS: readonly Listener[] = [{ port: EXPORTER_PORT, audience: ['metrics'] }];
 
 /**
@@ -30,16 +27,12 @@ export interface ExporterProps {
   readonly port: number;
   /** Whether the exporter also serves the metrics of the Sentinel in its pod, at the URL path `/scrape`. */
   readonly withSentinel: boolean;
-  /** Whether the exporter needs a password file. */
-  readonly withPassword: boolean;
-  /** Whether the exporter logs in as the ACL user `exporter`. */
-  readonly withUser: boolean;
 }
 
 /** Returns the exporter's container, and the volume in which the agent writes the exporter's passwords. */
 export function exporterParts(props: ExporterProps): Pick<PodSetProps, 'extraContainers' | 'extraVolumes'> {
   const passwords: Volume = { name: VOLUMES.exporter, emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } };
-  return { extraContainers: [exporterContainer(props)], extraVolumes: props.withPassword ? [passwords] : [] };
+  return { extraContainers: [exporterContainer(props)], extraVolumes: [passwords] };
 }
 
 /**
@@ -54,19 +47,20 @@ export function exporterParts(props: ExporterProps): Pick<PodSetProps, 'extraCon
  * @see https://github.com/oliver006/redis_exporter/blob/master/README.md
  */
 function exporterContainer(props: ExporterProps): ContainerSpec {
-  const { port, withSentinel, withPassword, withUser, tls, image, resources } = props;
+  const { port, withSentinel, tls, image, resources } = props;
   const command = [
     '/redis_exporter',
     `-redis.addr=${exporterTarget(port, tls !== undefined)}`,
-    ...(withPassword ? [`-redis.password-file=${EXPORTER_PASSWORDS}`] : []),
+    `-redis.password-file=${EXPORTER_PASSWORDS}`,
     ...(tls ? tlsFlags(tls.clients) : []),
     // The exporter's user may not run CONFIG GET, which would reveal passwords.
-    ...(withUser ? ['-redis.user=exporter', '-config-command=-'] : []),
+    '-redis.user=exporter',
+    '-config-command=-',
     `-web.listen-address=:${EXPORTER_PORT}`,
     // This is shorter than Prometheus' scrape timeout of 10 s, so that the exporter reports a hung server before the
     // scrape times out.
     '-connection-timeout=5s',
-    // A scrape may name keys to inspect. It may see their sizes, but not their values.
+    // A scrape may name keys to inspect. The exporter's user can read no key, but a server without a password needs no login.
     '-disable-exporting-key-values',
     // Without a Sentinel to scrape, the exporter has only one target, and needs no `/scrape` endpoint.
     ...(withSentinel ? [] : ['-disable-scrape-endpoint']),
@@ -77,10 +71,10 @@ function exporterContainer(props: ExporterProps): ContainerSpec {
     command,
     // The exporter's user may not run COMMANDLOG LEN, because an ACL rule for it would keep Valkey 8.0 from starting.
     // Older exporters ignore this variable, but would exit at the equivalent flag.
-    env: variables(withUser ? { REDIS_EXPORTER_EXCLUDE_COMMANDLOG_METRICS: 'true' } : {}),
+    env: variables({ REDIS_EXPORTER_EXCLUDE_COMMANDLOG_METRICS: 'true' }),
     resources,
     ports: [{ name: EXPORTER, containerPort: EXPORTER_PORT }],
-    volumeMounts: [...memberMounts(tls ? ['tls'] : []), ...memberMounts(withPassword ? ['exporterReadOnly'] : [])],
+    volumeMounts: [...memberMounts(tls ? ['tls'] : []), ...memberMounts(['exporterReadOnly'])],
   });
 }
 

@@ -25,8 +25,6 @@ export interface MonitoredTopology {
   readonly snapshots: boolean;
   /** Whether the eviction policy protects some or all keys, so that a full server may reject writes. */
   readonly keepsKeys: boolean;
-  /** Whether applications have their own ACL users. */
-  readonly hasUsers: boolean;
   /** The size of the replication backlog, in bytes. */
   readonly backlog: number;
   /** Whether the servers have exporters. */

@@ -39,7 +39,6 @@ const ANY_TOPOLOGY: MonitoredTopology = {
   appendOnly: true,
   snapshots: true,
   keepsKeys: true,
-  hasUsers: true,
   backlog: 0,
   exporter: true,
   tls: true,

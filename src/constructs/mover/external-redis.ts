@@ -9,7 +9,11 @@ export interface ExternalRedisOptions {
    * @default - there is no password
    */
   readonly password?: { readonly secret: NameOrResource } & SecretKeyOptions;
-  /** The ACL user to log in as. The user needs all permissions. @default - the `default` user */
+  /**
+   * The ACL user to log in as. The user needs all permissions. For another topology, use `cli:admin` with that topology's
+   * internal password.
+   * @default - the `default` user
+   */
   readonly user?: string;
   /** Connects with TLS. @default - no TLS */
   readonly tls?: ExternalTlsOptions;

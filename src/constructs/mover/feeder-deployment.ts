@@ -41,7 +41,7 @@ export interface OtherSiteTls extends CertificateReference {
 export interface OtherSite {
   /** The address of the other site's Service `<name>-bridge`, as `host` or `host:port`. The default port is 8390. */
   readonly server: string;
-  /** The Secret that holds the password of the other site's topology. @default - this topology's password */
+  /** The Secret that holds the other site's internal password. @default - this topology's internal password */
   readonly password?: PasswordReference;
   /** Connects to the other site with TLS. Set it if the other site has `tls`. @default - no encryption */
   readonly tls?: OtherSiteTls;

@@ -1,15 +1,7 @@
-import {
-  AUTH_DIR,
-  PASSWORD_FILE,
-  PROGRAM_DIR,
-  SENTINEL_AUTH_DIR,
-  SENTINEL_PASSWORD_FILE,
-  TLS_DIR,
-} from '../../contract/paths.js';
-import type { InternalUser } from '../../redis/internal-users.js';
+import { AUTH_DIR, PASSWORD_FILE, PROGRAM_DIR, TLS_DIR } from '../../contract/paths.js';
 import type { PartProps } from '../kube/objects.js';
 import type { Volume, VolumeMount } from '../kube/pod.js';
-import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
+import { type Secrets, secretVolume } from '../kube/pod-set.js';
 import { type TlsSecret, tlsVolume } from '../kube/pod-template.js';
 
 /**
@@ -24,8 +16,6 @@ export interface TopologySide {
   readonly serverPort: number;
   readonly masterName: string;
   readonly secrets: Secrets;
-  /** The ACL user to log in as. Its password is derived from the topology's password. @default - the default user */
-  readonly user?: InternalUser;
   /** The certificate and the client authentication mode. @default - there is no TLS */
   readonly tls?: { readonly secret: TlsSecret; readonly clients: 'none' | 'optional' | 'required' };
 }
@@ -42,8 +32,6 @@ export function topologyVariables({
   servers,
   serverPort,
   masterName,
-  secrets,
-  user,
   tls,
 }: TopologySide & PartProps): Variables {
   return {
@@ -52,10 +40,7 @@ export function topologyVariables({
     ...(servers && { SERVERS: servers.map((host) => `${host}:${serverPort}`).join(',') }),
     SERVER_PORT: String(serverPort),
     MASTER_NAME: masterName,
-    ...(secrets.servers && { PASSWORD_FILE }),
-    ...(user && { OWN_USER: user }),
-    ...(hasSeparateSentinelSecret(secrets) && { SENTINEL_PASSWORD_FILE }),
-    ...(secrets.servers && !secrets.sentinels && { SENTINEL_PASSWORD_FILE: 'none' }),
+    PASSWORD_FILE,
     ...(tls && { TLS_DIR, TLS_CLIENT: tls.clients === 'none' ? 'no' : 'yes' }),
   };
 }
@@ -63,8 +48,7 @@ export function topologyVariables({
 export function topologyVolumes(props: TopologySide & PartProps): Volume[] {
   const { secrets, tls } = props;
   return [
-    ...secretVolume('password', secrets.servers && { ...secrets.servers, optional: undefined }, props),
-    ...(hasSeparateSentinelSecret(secrets) ? secretVolume('sentinel-password', secrets.sentinels, props) : []),
+    ...secretVolume('password', { ...secrets.internal, optional: undefined }, props),
     // The pod acts as the master of the head, so it always needs the certificate's private key.
     ...tlsVolume('tls', tls?.secret, props),
   ];
@@ -90,7 +74,6 @@ const MOUNTS: Readonly<Record<string, Omit<VolumeMount, 'name'>>> = {
   program: { mountPath: PROGRAM_DIR, readOnly: true },
   socket: { mountPath: SOCKET_DIR },
   password: { mountPath: AUTH_DIR, readOnly: true },
-  'sentinel-password': { mountPath: SENTINEL_AUTH_DIR, readOnly: true },
   tls: { mountPath: TLS_DIR, readOnly: true },
   'external-password': { mountPath: EXTERNAL_AUTH_DIR, readOnly: true },
   'external-sentinel-password': { mountPath: EXTERNAL_SENTINEL_AUTH_DIR, readOnly: true },

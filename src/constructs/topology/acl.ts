@@ -1,6 +1,7 @@
 import { CONFIRM_CHANNEL, MARK_KEY, RESERVED_PREFIX } from '../../contract/agent-keys.js';
-import { BACKUP_USER } from '../../redis/internal-users.js';
-import { type ApplicationUser, type DefaultUser, VERIFICATION_USER } from '../auth/auth.js';
+import { ADMIN_USER, BACKUP_USER, VERIFICATION_USER } from '../../redis/internal-users.js';
+import type { AuthFacts } from '../agent/environment.js';
+import type { ApplicationUser } from '../auth/auth.js';
 import {
   allowsPublish,
   channelOf,
@@ -9,22 +10,16 @@ import {
   keyRules,
   publishExceptControlChannels,
 } from '../auth/control-names.js';
-import type { Drill } from '../verification/verification-options.js';
 
 /** The settings that determine the ACL users and their permissions. */
 export interface AclProps {
   /**
    * The ACL users for applications.
-   * @default - all clients use the default user, except backups, which have their own user
+   * @default - all applications use the default user
    */
   readonly users?: readonly ApplicationUser[];
-  readonly defaultUser: DefaultUser;
+  readonly defaultUser: AuthFacts;
   readonly engine: 'redis' | 'valkey';
-  /**
-   * The settings of the verification Job. If they are set, an ACL user is added for that Job.
-   * @default - there is no verification
-   */
-  readonly verification?: { readonly drill?: Pick<Drill, 'mode'>; readonly compareKeys?: number };
   /**
    * Whether a migration, restore or standby copies data into or out of the topology. This adds the user `mover`, which
    * has all permissions on the servers.
@@ -58,6 +53,27 @@ const DEFAULT_COMMANDS: readonly string[] = [
   '+role',
 ];
 
+/**
+ * The ACL rules for the commands of the default user: all data commands, and no administrative ones. `MIGRATE` would
+ * connect the server to any address. Queue libraries find their workers with `CLIENT LIST`.
+ */
+const DEFAULT_USER_COMMANDS: readonly string[] = [
+  '+@all',
+  '-@admin',
+  '-migrate',
+  '-script|debug',
+  '+role',
+  '+client|list',
+];
+
+const ALL_PERMISSIONS: readonly string[] = ['~*', '&*', '+@all'];
+
+/**
+ * The rules of a disabled default user. It keeps all permissions, because a server replays its append-only file as that
+ * user. The agent extends the permissions of an enabled default user while the file loads (see `LOAD_SELECTOR`).
+ */
+const DISABLED: readonly string[] = ['off', 'resetpass', ...ALL_PERMISSIONS];
+
 /** The pattern of the keys that the verification Job writes. */
 const VERIFICATION_KEYS = `${RESERVED_PREFIX}verification:*`;
 /** The commands with which the verification Job compares the servers' data. */
@@ -66,21 +82,19 @@ const COMPARISON_COMMANDS = [
   'strlen getrange llen lrange zcard zrange xlen xrange scard smembers hlen hgetall',
 ];
 
-/**
- * Returns the ACL rules for the servers, one user per line. The agents add the passwords.
- *
- * The default user keeps all permissions even if it is disabled, because a server replays its append-only file as that
- * user. Without the permissions, the server would silently drop every transaction that contains a denied command.
- */
+/** Returns the ACL rules for the servers, one user per line. The agents add the passwords. */
 export function serverUsers(props: AclProps): string {
-  const { users, engine, verification, hasMoverUser, isBackedUp } = props;
+  const { users = [], defaultUser, engine, hasMoverUser, isBackedUp } = props;
   // The backup user can write nothing. It reads all data through replication or, on a site without a link, key by key.
   const backup = isBackedUp && {
     [BACKUP_USER]: ['%R~*', ...commands('ping info role psync replconf', 'select scan dump pexpiretime function|dump')],
   };
-  if (!users) return lines({ ...backup });
   return lines({
-    default: [...defaultUser(props), '~*', '&*', '+@all'],
+    default: defaultUserRules(
+      defaultUser,
+      defaultUser.servers,
+      applicationPermissions({ commands: DEFAULT_USER_COMMANDS }),
+    ),
     agent: [
       `~${MARK_KEY}`,
       `&${CONFIRM_CHANNEL}`,
@@ -118,20 +132,18 @@ export function serverUsers(props: AclProps): string {
         'scan type ttl pttl strlen llen hlen scard zcard xlen',
       ),
     ],
-    ...(hasMoverUser && { mover: ['~*', '&*', '+@all'] }),
+    ...(hasMoverUser && { mover: ALL_PERMISSIONS }),
+    [ADMIN_USER]: ALL_PERMISSIONS,
     ...backup,
-    ...(verification && {
-      [VERIFICATION_USER]: [
-        `~${VERIFICATION_KEYS}`,
-        ...(verification.compareKeys ? ['%R~*'] : []),
-        ...commands(
-          'ping info role hello set get del ttl wait config|get client|setname',
-          ...(props.holdsReplies ? ['client|list'] : []),
-          ...(verification.drill ? ['mget unlink'] : []),
-          ...(verification.compareKeys ? COMPARISON_COMMANDS : []),
-        ),
-      ],
-    }),
+    // This user exists even without a verification Job, so that `cdkrs verify` needs no change to the topology.
+    [VERIFICATION_USER]: [
+      `~${VERIFICATION_KEYS}`,
+      '%R~*',
+      ...commands(
+        'ping info role hello set get mget del unlink ttl wait config|get client|setname client|list',
+        ...COMPARISON_COMMANDS,
+      ),
+    ],
     ...Object.fromEntries(users.map((user) => [user.name, applicationPermissions(user)])),
   });
 }
@@ -141,9 +153,8 @@ export function serverUsers(props: AclProps): string {
  * They may not use `PUBLISH`, because a Sentinel trusts every message that is published to it.
  */
 export function sentinelUsers(props: AclProps): string {
-  const { users, verification, hasMoverUser, isBackedUp } = props;
+  const { users = [], defaultUser, hasMoverUser, isBackedUp } = props;
   const backup = isBackedUp && { [BACKUP_USER]: commands('ping sentinel|get-master-addr-by-name') };
-  if (!users) return lines({ ...backup });
   const discoveryCommands = commands(
     'subscribe psubscribe unsubscribe punsubscribe info role sentinel|get-master-addr-by-name',
     'sentinel|master sentinel|masters sentinel|replicas sentinel|slaves sentinel|sentinels sentinel|myid',
@@ -151,7 +162,7 @@ export function sentinelUsers(props: AclProps): string {
   );
   const application = ['&*', '-@all', '+@connection', '-@admin', '-@dangerous', ...discoveryCommands.slice(1)];
   return lines({
-    default: [...defaultUser(props), '~*', '&*', '+@all'],
+    default: defaultUserRules(defaultUser, defaultUser.sentinels !== 'none', application),
     agent: [
       '&*',
       ...commands(
@@ -170,25 +181,23 @@ export function sentinelUsers(props: AclProps): string {
     ),
     diagnostics: [...discoveryCommands, ...commands('ping client|setname client|list acl|log').slice(1)],
     ...(hasMoverUser && { mover: application }),
+    [ADMIN_USER]: ALL_PERMISSIONS,
     ...backup,
-    ...(verification && { [VERIFICATION_USER]: application }),
+    [VERIFICATION_USER]: application,
     ...Object.fromEntries(users.map(({ name }) => [name, application])),
   });
 }
 
-/**
- * Returns the ACL rules that disable the default user if `defaultUser` is `closed`. Otherwise, it returns no rules, and
- * the agents give that user the topology's password.
- */
-function defaultUser({ defaultUser: choice }: AclProps): string[] {
-  return choice === 'closed' ? ['off', 'resetpass'] : [];
+function defaultUserRules({ isClosed }: AuthFacts, hasPassword: boolean, permissions: readonly string[]) {
+  if (isClosed) return DISABLED;
+  return hasPassword ? permissions : ['on', 'nopass', ...permissions];
 }
 
 function applicationPermissions({
   keys = ['*'],
   channels = keys.flatMap((pattern) => channelOf(pattern) ?? []),
   commands: chosen = DEFAULT_COMMANDS,
-}: ApplicationUser): string[] {
+}: Omit<ApplicationUser, 'name'>): string[] {
   // These commands ignore the user's patterns. Older engines check only the first STORE key of GEORADIUS.
   const unconfined = [
     ...(coversAllKeys(keys, 'R') ? [] : ['scan', 'randomkey', 'keys', 'client|tracking']),

@@ -39,7 +39,7 @@ export function clientFacts(settings: ClientSettings): ClientFacts {
   const { name, masterName, hasSeparateSentinels, access } = settings;
   const names = objectNames(name);
   const { servers, sentinels } = secretsOf(name, settings.auth);
-  const users = listedUsers(name, settings.auth, false).map((user) => ({ name: user.name, password: user.secret }));
+  const users = listedUsers(name, settings.auth).map((user) => ({ name: user.name, password: user.secret }));
   const arePending = settings.auth.defaultUser === 'used';
   const hasUsers = users.length > 0 && !arePending;
   const count = hasSeparateSentinels ? settings.sentinels : settings.servers;

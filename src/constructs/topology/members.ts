@@ -1,7 +1,7 @@
 import { objectNames } from '../../contract/names.js';
 import type { Policy } from '../../contract/policy.js';
-import type { AgentFacts } from '../agent/environment.js';
-import { VERIFICATION_USER } from '../auth/auth.js';
+import type { AgentFacts, AuthFacts } from '../agent/environment.js';
+import type { Auth } from '../auth/auth.js';
 import { milliseconds } from '../schema/quantities.js';
 import { sentinelPortOf, serverPortOf } from '../server/profile.js';
 import type { AclProps } from './acl.js';
@@ -49,7 +49,6 @@ export function mayReceive({ migrateFrom, migrateTo, restore, standbyOf }: Topol
 }
 
 export function agentFacts(settings: TopologySettings): AgentFacts {
-  const { auth } = settings;
   return {
     ...settings,
     ...policyOf(settings),
@@ -63,13 +62,7 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
     mayRestore: settings.backup !== undefined,
     mayReceive: mayReceive(settings),
     isSite: settings.standbyOf !== undefined,
-    auth: {
-      servers: auth.source.kind !== 'none',
-      sentinels: !auth.sentinels ? 'same' : auth.sentinels.secret ? 'own' : 'none',
-      users: auth.users && (auth.defaultUser ?? 'closed'),
-      drillUser: settings.verification?.drill?.mode === 'switchover' ? VERIFICATION_USER : undefined,
-      hasBackupUser: hasBackupUser(settings),
-    },
+    auth: authFacts(settings.auth),
     tls: settings.tls && {
       clients: settings.tls.clients,
       // The stages `internal` and `prefer` differ only for applications, so a change between them replaces no server.
@@ -78,24 +71,25 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
   };
 }
 
-/** Returns the settings for the ACL users, or undefined if the default user is the only user. */
-export function aclPropsOf(settings: TopologySettings): AclProps | undefined {
-  const { auth, engine, verification } = settings;
-  const { users, defaultUser = 'closed' } = auth;
-  // A topology with backups can be restored in place at any time, and a restore logs in as `mover`.
-  const hasMoverUser = hasFeeders(settings);
-  const isBackedUp = hasBackupUser(settings);
-  if (!users && !isBackedUp) return undefined;
-  const { holdsReplies } = settings.profile.values;
-  return { users, defaultUser, engine: engine.kind, verification, hasMoverUser, isBackedUp, holdsReplies };
+function authFacts({ source, sentinels, users, defaultUser = 'closed' }: Auth): AuthFacts {
+  return {
+    servers: source.kind !== 'none',
+    sentinels: !sentinels ? 'same' : sentinels.secret ? 'own' : 'none',
+    isClosed: users !== undefined && defaultUser === 'closed',
+  };
 }
 
-/**
- * Whether the ACL user `backup` exists. If the topology has no password, backups connect as the default user like every
- * other client.
- */
-export function hasBackupUser({ backup, auth }: TopologySettings): boolean {
-  return backup !== undefined && auth.source.kind !== 'none';
+export function aclPropsOf(settings: TopologySettings): AclProps {
+  const { auth, engine, backup, profile } = settings;
+  return {
+    users: auth.users,
+    defaultUser: authFacts(auth),
+    engine: engine.kind,
+    // A topology with backups can be restored in place at any time, and a restore logs in as `mover`.
+    hasMoverUser: hasFeeders(settings),
+    isBackedUp: backup !== undefined,
+    holdsReplies: profile.values.holdsReplies,
+  };
 }
 
 /** Whether the Sentinels' pods run the gateway, the sidecar for external clients and the `durable` profile. */
@@ -108,9 +102,9 @@ export function hasFeeders({ migrateFrom, migrateTo, backup, restore, standbyOf 
 }
 
 /**
- * Whether the topology's own components log in as ACL users. This is false in the first stage of adding users to a
- * running topology (`defaultUser: used`), because some servers then still have only the default user.
+ * Whether a Job generates the Secret with the internal password. The sites of an active-standby pair log in to each other
+ * with that password, so they need copies of one Secret.
  */
-export function usesAclUsers({ auth }: TopologySettings): boolean {
-  return auth.users !== undefined && auth.defaultUser !== 'used';
+export function generatesInternalSecret({ internalSecret, standbyOf }: TopologySettings): boolean {
+  return internalSecret === undefined && standbyOf === undefined;
 }

@@ -3,21 +3,21 @@ import { Duration } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { RECREATED_BY_FLUX } from '../../contract/gitops.js';
 import { type Labels, objectNames } from '../../contract/names.js';
-import { PASSWORD_FILE, PROGRAM_DIR, SENTINEL_PASSWORD_FILE, TLS_DIR } from '../../contract/paths.js';
+import { PASSWORD_FILE, PROGRAM_DIR, TLS_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import {
   CHECKS_TIMEOUT_MS,
   DEFAULT_READY_TIMEOUT_SECONDS,
   DRILL_ALLOWANCE_MS,
 } from '../../contract/verification-limits.js';
+import { VERIFICATION_USER } from '../../redis/internal-users.js';
 import type { ProxyRole } from '../access/haproxy.js';
-import { VERIFICATION_USER } from '../auth/auth.js';
 import { type ContainerResources, container, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import { contentHash } from '../kube/json.js';
 import { KubeJob } from '../kube/k8s.js';
 import { addWorkload, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
-import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
+import { type Secrets, secretVolume } from '../kube/pod-set.js';
 import { IGNORE_DISRUPTIONS, NODE_USER, podTemplate, TLS_FILES, type TlsSecret } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
 import { TopologyResource } from '../kube/resource.js';
@@ -120,15 +120,9 @@ export class VerificationJob extends TopologyResource {
   }
 
   private template(props: VerificationJobProps): PodTemplate {
-    const servers = passwordOf(props.secrets);
-    const { sentinels } = props.secrets;
-    // The Secrets are not optional here, because the program can check nothing without a password.
     const volumes = [
       configMapsVolume('program', this.configMapNames),
-      ...secretVolume('password', servers && { ...servers, optional: undefined }, props),
-      ...(hasSeparateSentinelSecret(props.secrets)
-        ? secretVolume('sentinel-password', sentinels && { ...sentinels, optional: undefined }, props)
-        : []),
+      ...secretVolume('password', props.secrets.users[VERIFICATION_USER], props),
       ...clientTlsVolume(props.tls, props),
     ];
     const checked = props.revisions && { 'cdk8s-redis-sentinel/verifies': props.revisions.join(' ') };
@@ -195,17 +189,9 @@ function retriesWithin(timeout: Duration): number {
   return retries;
 }
 
-/** Returns the password of the verification user if there is one, otherwise the servers' password. */
-function passwordOf({ servers, users }: Secrets): Secrets['servers'] {
-  return users?.[VERIFICATION_USER] ?? servers;
-}
-
-function login({ servers, sentinels, users }: Secrets): Record<string, string> {
-  // `users` also exists if the topology only has the backup user.
-  if (users?.[VERIFICATION_USER]) return { USER_NAME: VERIFICATION_USER, PASSWORD_FILE };
-  const file = servers ? PASSWORD_FILE : 'none';
-  if (hasSeparateSentinelSecret({ servers, sentinels })) return { PASSWORD_FILE: file, SENTINEL_PASSWORD_FILE };
-  return { PASSWORD_FILE: file, ...(servers && !sentinels && { SENTINEL_PASSWORD_FILE: 'none' }) };
+function login({ servers, sentinels }: Secrets): Record<string, string> {
+  const open = servers ? 'sentinels' : 'all';
+  return { USER_NAME: VERIFICATION_USER, PASSWORD_FILE, ...(!sentinels && { WITHOUT_PASSWORD: open }) };
 }
 
 function tlsFiles(clients: 'none' | 'optional' | 'required'): Record<string, string> {

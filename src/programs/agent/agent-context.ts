@@ -11,9 +11,8 @@ import type { PodConfig } from './state/observed-state.js';
 export interface AgentContext {
   readonly settings: AgentSettings;
   readonly plan: PodConfig;
+  /** The internal password. */
   readonly passwords: Passwords;
-  /** The Sentinels' passwords. This is the same object as `passwords` if both use one password. */
-  readonly sentinelPasswords: Passwords;
   /** The pod's certificate. Undefined without TLS. */
   readonly tlsStore?: TlsStore;
   /** Maps a member's address to the endpoint to connect to. */
@@ -21,8 +20,8 @@ export interface AgentContext {
   /** Translates between the members' hostnames and IP addresses. */
   readonly memberNames: MemberNames;
   readonly accounts: Accounts;
-  /** The password hashes of users that have their own Secret. Undefined if there are no such users. */
-  readonly userPasswords?: UserPasswords;
+  /** The password hashes of users that have their own Secret. */
+  readonly userPasswords: UserPasswords;
   readonly clock: Clock;
   /** Reports that the observed state has changed, so that the agent runs its decision loop soon. */
   changed(): void;

@@ -10,7 +10,7 @@ import { type AgentSettings, readSettings } from './config/agent-settings.js';
 import { memberNamesOf } from './config/member-names.js';
 import { podConfigOf } from './config/pod-config.js';
 import { prepareExporter } from './credentials/exporter-passwords.js';
-import { awaitCertificate, awaitPassword, awaitSentinelPassword } from './credentials/startup-secrets.js';
+import { awaitCertificate, awaitDefaultUser, awaitInternalPassword } from './credentials/startup-secrets.js';
 import { testConnections, testPassword } from './health/connections.js';
 import { createEndpoints } from './http/endpoints.js';
 import { LongPolls, serveEndpoints } from './http/server.js';
@@ -85,8 +85,9 @@ async function run(settings: AgentSettings): Promise<void> {
   const early = settings.tls && (await resolveAll());
   if (early) writeHosts(settings, early);
   start.hasNames = true;
-  const passwords = await awaitPassword(settings, settings.passwordFile, 'passwords', waiting);
-  const sentinelPasswords = await awaitSentinelPassword(settings, passwords, waiting);
+  const userPasswords = new UserPasswords(settings.passwordsDir, listedUsers(settings));
+  await awaitDefaultUser(userPasswords, waiting);
+  const passwords = await awaitInternalPassword(settings, waiting);
   const tlsStore = await awaitCertificate(settings, waiting);
   const addresses = early ?? (await resolveAll());
   await requirements.awaitVolume(waiting);
@@ -95,9 +96,6 @@ async function run(settings: AgentSettings): Promise<void> {
   const plan = podConfigOf(settings, planned);
   const memberNames = memberNamesOf(settings, addresses, planned, readFormerAddresses(settings.runDir));
   const endpointOf = endpointResolver(settings, tlsStore, addresses);
-  const { usersDir, passwordsDir } = settings;
-  const userPasswords =
-    usersDir === undefined ? undefined : new UserPasswords(passwordsDir, usersDir, listedUsers(settings));
   const accounts = new Accounts(settings, passwords, userPasswords);
   await repairIncarnation(settings.dataDir, log);
   agent = new Agent(
@@ -105,7 +103,6 @@ async function run(settings: AgentSettings): Promise<void> {
       settings,
       plan,
       passwords,
-      sentinelPasswords,
       tlsStore,
       endpointOf,
       memberNames,

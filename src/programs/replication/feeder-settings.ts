@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { REDIS_PORT } from '../../contract/ports.js';
 import type { Endpoint, TlsConnectOptions } from '../../redis/endpoint.js';
-import { derivedPassword, type InternalUser } from '../../redis/internal-users.js';
+import { ADMIN_USER, derivedPassword, internalLogin } from '../../redis/internal-users.js';
 import { type EnvironmentReader, readPasswordFile } from '../runtime/settings.js';
 import type { FeedServerOptions } from './feed-server.js';
 import type { ReceivingTopologyOptions } from './receiving-topology.js';
@@ -18,8 +18,7 @@ export interface FeederOptions {
 export function feederOptions(read: EnvironmentReader): FeederOptions {
   const servers = read.addresses('TOPOLOGY_SERVERS', REDIS_PORT);
   const [agentPort, feedPort] = [read.port('AGENT_PORT'), read.port('FEED_PORT')];
-  const mainPassword = () => passwordIn(read.optional('TOPOLOGY_PASSWORD_FILE'));
-  const replicationUser = read.has('TOPOLOGY_OWN_USER') ? 'replication' : undefined;
+  const passwordFile = read.path('TOPOLOGY_PASSWORD_FILE');
   return {
     host: read.text('POD_IP'),
     topology: {
@@ -28,12 +27,12 @@ export function feederOptions(read: EnvironmentReader): FeederOptions {
         return servers.map((address) => ({ ...address, ...loginOf(read, 'TOPOLOGY') }));
       },
       get password() {
-        return mainPassword();
+        return readPasswordFile(passwordFile);
       },
     },
     feed: {
       port: feedPort,
-      password: () => passwordOf(mainPassword(), replicationUser),
+      password: () => derivedPassword(readPasswordFile(passwordFile), 'replication'),
       get tls() {
         return tlsIn(read.optional('TOPOLOGY_TLS_DIR'), true);
       },
@@ -42,7 +41,7 @@ export function feederOptions(read: EnvironmentReader): FeederOptions {
 }
 
 /**
- * Reads the current credentials of one side.
+ * Reads the current credentials of one side. The pod's own topology is the side `TOPOLOGY`, where it logs in as `mover`.
  * @param file the name, without `prefix`, of the environment variable that holds the password file's path
  */
 export function loginOf(
@@ -51,20 +50,18 @@ export function loginOf(
   file = 'PASSWORD_FILE',
 ): Pick<Endpoint, 'user' | 'password' | 'tls'> {
   const value = (key: string) => read.optional(`${prefix}_${key}`);
-  const ownUser = value('OWN_USER') as InternalUser | undefined;
+  const password = passwordIn(value(file));
+  const user = value('USER');
+  // For another topology's administrator, the file holds that topology's internal password.
+  const internalUser = prefix === 'TOPOLOGY' ? 'mover' : user === ADMIN_USER && ADMIN_USER;
   return {
-    user: ownUser ?? value('USER'),
-    password: passwordOf(passwordIn(value(file)), ownUser),
+    ...(internalUser ? internalLogin(internalUser, password ?? '') : { user, password }),
     tls: tlsIn(value('TLS_DIR'), value('TLS_CLIENT') === 'yes'),
   };
 }
 
 function passwordIn(file: string | undefined): string | undefined {
   return file === undefined || file === 'none' ? undefined : readPasswordFile(file);
-}
-
-function passwordOf(password: string | undefined, user: InternalUser | undefined): string | undefined {
-  return password !== undefined && user !== undefined ? derivedPassword(password, user) : password;
 }
 
 export function tlsIn(dir: string | undefined, hasCertificate: boolean): TlsConnectOptions | undefined {

@@ -9,7 +9,7 @@ import { messageOf } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 
 export function masterOptions(settings: ProgramSettings): RedisOptions {
-  const { sentinels, masterName, user, password, sentinelPassword, tls } = settings;
+  const { sentinels, masterName, user, password, tls } = settings;
   return {
     // The Job's ACL user may not send CLIENT SETINFO, and `diagnose` would report the denial.
     disableClientInfo: true,
@@ -19,7 +19,7 @@ export function masterOptions(settings: ProgramSettings): RedisOptions {
     username: user,
     password,
     sentinelUsername: user,
-    sentinelPassword,
+    sentinelPassword: password,
     ...(tls && { tls: { ...tls }, sentinelTLS: { ...tls }, enableTLSForSentinelMode: true }),
     // Without this, a frozen master would block the client forever.
     failoverDetector: true,

@@ -25,13 +25,12 @@ const WRITES = 20;
  * holds replies in the `durable` profile.
  */
 export async function relayAddresses({ settings }: CheckContext): Promise<string> {
-  const login = { ...settings, password: settings.sentinelPassword };
   const { sentinels } = settings;
   const remedy = {
     expected: `port ${REDIS_PORT} for the master and ${RELAY_READ_PORT} for replicas`,
     fix: 'wait until the rolling update to the durable profile has replaced every pod',
   };
-  await checkEachConnection(sentinels, login, remedy, async (sentinel) => {
+  await checkEachConnection(sentinels, settings, remedy, async (sentinel) => {
     const view = await queryFullView(sentinel, settings.masterName, OPERATION_TIMEOUT_MS);
     if ('kind' in view) throw failure(view, sentinel.address);
     const direct = [

@@ -36,12 +36,12 @@ export async function wrongPassword(context: CheckContext): Promise<string> {
 }
 
 async function allEndpoints({ survey, settings }: CheckContext) {
-  const { password, sentinelPassword, sentinels } = settings;
+  const { withoutPassword: open, sentinels } = settings;
   const servers = knownServers(await survey());
   const withPassword: Address[] = [];
   const withoutPassword: Address[] = [];
-  (password === undefined ? withoutPassword : withPassword).push(...servers);
-  (sentinelPassword === undefined ? withoutPassword : withPassword).push(...sentinels);
+  (open === 'all' ? withoutPassword : withPassword).push(...servers);
+  (open !== undefined ? withoutPassword : withPassword).push(...sentinels);
   return { withPassword, withoutPassword };
 }
 

@@ -27,7 +27,7 @@ export async function clientServices(settings: ProgramSettings, deadline: number
 
 function problemOf({ address, target }: ClientService, settings: ProgramSettings): Promise<string | undefined> {
   const { user, tls } = settings;
-  const password = target === 'sentinel' ? settings.sentinelPassword : settings.password;
+  const { password } = settings;
   // A certificate that the user supplies need not include the full names of these Services. The `certificates` check
   // verifies the names of the servers and Sentinels.
   const login = { user, password, tls: tls && { ...tls, checkServerIdentity: () => undefined } };

@@ -55,10 +55,10 @@ export interface ProgramSettings {
    * @default - the default user
    */
   readonly user?: string;
-  /** The servers' password. Undefined if they have none. */
+  /** The password of `user`. */
   readonly password?: string;
-  /** The Sentinels' password. Undefined if they have none. */
-  readonly sentinelPassword?: string;
+  /** The processes that accept applications without a password. Undefined if all require one. */
+  readonly withoutPassword?: 'all' | 'sentinels';
   /** The CA bundle and the optional client certificate, in PEM format. Undefined without TLS. */
   readonly tls?: Pick<TlsConnectOptions, 'ca' | 'cert' | 'key'>;
   /**
@@ -109,7 +109,9 @@ export function readSettings(environment: Environment): ProgramSettings {
       memberAgents: read.has('MEMBER_AGENTS') ? read.addresses('MEMBER_AGENTS') : undefined,
       user: read.optional('USER_NAME'),
       password,
-      sentinelPassword: read.has('SENTINEL_PASSWORD_FILE') ? readPassword(read, 'SENTINEL_PASSWORD_FILE') : password,
+      withoutPassword: read.has('WITHOUT_PASSWORD')
+        ? read.oneOf('WITHOUT_PASSWORD', ['all', 'sentinels'] as const)
+        : undefined,
       tls: read.has('TLS_CA_FILE') ? readTls(read) : undefined,
       externalHost: read.optional('EXTERNAL_HOST'),
       readyTimeoutSeconds: read.number('READY_TIMEOUT', 1),

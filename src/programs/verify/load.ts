@@ -168,12 +168,11 @@ async function inBatches(
   }
 }
 
-function discoveryOf({ masterName, sentinels, user, password, sentinelPassword, tls }: ProgramSettings): Discovery {
+function discoveryOf({ masterName, sentinels, user, password, tls }: ProgramSettings): Discovery {
   const connectTimeoutMs = COMMAND_TIMEOUT_MS;
   return {
     masterName,
-    sentinels: () =>
-      sentinels.map((sentinel) => ({ ...sentinel, user, password: sentinelPassword, tls, connectTimeoutMs })),
+    sentinels: () => sentinels.map((sentinel) => ({ ...sentinel, user, password, tls, connectTimeoutMs })),
     server: (host, port) => ({ host, port, user, password, tls, connectTimeoutMs }),
   };
 }

@@ -45,11 +45,7 @@ export interface Survey {
  */
 export async function takeSurvey(settings: ProgramSettings): Promise<Survey> {
   const sentinels = await Promise.all(
-    settings.sentinels.map((address) =>
-      observe(address, { ...settings, password: settings.sentinelPassword }, (one) =>
-        querySentinel(one, settings.masterName),
-      ),
-    ),
+    settings.sentinels.map((address) => observe(address, settings, (one) => querySentinel(one, settings.masterName))),
   );
   const servers = await Promise.all(
     serverAddresses({ sentinels }).map((address) => observe(address, settings, queryServer)),

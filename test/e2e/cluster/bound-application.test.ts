@@ -28,8 +28,8 @@ interface Commit {
 
 /** The three features share commits, which takes three rolling updates instead of seven. */
 const COMMITS: readonly Commit[] = [
-  { defaultUser: 'used', tls: 'accept', complete: /users: stage 1 .* is complete.*TLS: stage 1 .* is complete/s },
-  { defaultUser: 'open', tls: 'internal', complete: /users: stage 2 .* is complete.*TLS: stage 2 .* is complete/s },
+  { defaultUser: 'used', tls: 'accept', complete: /TLS: stage 1 .* is complete/s },
+  { defaultUser: 'open', tls: 'internal', complete: /TLS: stage 2 .* is complete/s },
   { defaultUser: 'open', tls: 'prefer', complete: /TLS: stage 3 .* is complete/ },
   { defaultUser: 'closed', tls: 'only', profile: Profile.DURABLE, complete: /^cache: healthy/ },
 ];

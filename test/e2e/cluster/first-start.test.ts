@@ -197,8 +197,10 @@ it("the advice for a password's Job that cannot reach the API server starts the 
   const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'deny' }, spec };
   await user.topology.apply([policy as KubeObject]);
   await user.topology.apply(withLateJob(manifestOf({ ...WORKING, network: 'none' })).objects);
-  const [, createSecret = ''] = commandsIn(await user.adviceFor(/its Job failed/));
-  await user.shell.must(createSecret);
+  for (const secret of ['cache-internal-auth', 'cache-auth']) {
+    const commands = commandsIn(await user.adviceFor(new RegExp(`${secret} is missing, because its Job failed`)));
+    await user.shell.must(commands.find((command) => command.includes(`generic ${secret} `)) ?? 'false');
+  }
   await user.verify();
 });
 

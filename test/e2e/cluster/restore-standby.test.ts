@@ -16,6 +16,7 @@ it('a FLUSHALL that reached both sites is undone on the standby, after the activ
   const [east, west] = await Promise.all([prepare('lost', TOPOLOGY), prepare('restored', TOPOLOGY + BACKUP)]);
   onTestFinished(async () => void (await Promise.all([east.delete(), west.delete()])));
   diagnose(east, west);
+  await Promise.all([east.createInternalSecret(), west.createInternalSecret()]);
   await startStore(west.kubectl);
   const files = {
     'rclone.conf': rcloneConfig(west.kubectl),

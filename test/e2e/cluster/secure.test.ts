@@ -18,7 +18,7 @@ const INTRUDER = readFileSync(join(import.meta.dirname, 'support/intruder.cjs'),
 const APPLICATION = 'an-application';
 
 it('dist/secure starts and passes the verification with hostnames and an ACL user', async () => {
-  const secret = { password: 'the-topology', shop: APPLICATION, verification: 'the-job' };
+  const secret = { password: 'the-topology', shop: APPLICATION };
   const withUsers = await Deployment.create(RenderedTopology.of('secure'), 'secure', { secret });
   onTestFinished(() => withUsers.delete());
   await withDiagnostics([withUsers], async () => {

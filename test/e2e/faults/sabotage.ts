@@ -37,10 +37,22 @@ export async function sabotaged(manifest: RenderedTopology, sabotage: Sabotage):
   const { name, file, to } = sabotage;
   try {
     const content = typeof to === 'string' ? to : await patchedAgent(to);
-    return RenderedTopology.from(withProgram(manifest.objects, file, content), `${manifest.path} without ${name}`);
+    const objects = sabotage === NO_SWITCHOVER ? manifest.objects.map(withOpenUser) : manifest.objects;
+    return RenderedTopology.from(withProgram(objects, file, content), `${manifest.path} without ${name}`);
   } catch (error) {
     throw new Error(`${name} cannot be switched off: ${(error as Error).message}`);
   }
+}
+
+/** Adds a user with all permissions, because the server's container has no login that may send SENTINEL FAILOVER. */
+function withOpenUser(object: KubeObject): KubeObject {
+  const { data } = object as { data?: Record<string, string> };
+  if (data?.['users.acl'] === undefined) return object;
+  const files = ['users.acl', 'sentinel-users.acl'].map((file) => [
+    file,
+    `${data[file]}user sabotage on nopass +@all\n`,
+  ]);
+  return { ...object, data: { ...data, ...Object.fromEntries(files) } } as KubeObject;
 }
 
 /** Replaces a file. If it is stored in parts, the new content is spread over them, because one ConfigMap cannot hold it. */

@@ -18,8 +18,11 @@ const DENIED = /NOPERM|can't publish|no permissions/i;
 
 describe.each(INSTALLED)('a listed user on $kind', (engine) => {
   const users = [{ name: 'shop' }, { name: 'reader', keys: ['*'], commands: ['+@all', '-@pubsub'] }];
-  const acl = serverUsers({ users, defaultUser: 'open', engine: engine.kind });
-  const config = acl.replace(/^user (default|shop|reader) /gm, '$&on nopass ');
+  const acl = serverUsers({ users, defaultUser: { servers: true, sentinels: 'same' }, engine: engine.kind }).replace(
+    /^user default .*/,
+    '',
+  );
+  const config = acl.replace(/^user (shop|reader) /gm, '$&on nopass ');
   const as = (user: string) => ['--user', user, '--pass', 'any', '--no-auth-warning'];
 
   it('can publish on every channel except the control channels, also from a script', () =>
@@ -80,8 +83,11 @@ describe.each(INSTALLED)('users with their own keys on $kind', (engine) => {
     { name: 'blog', keys: ['blog:*'], commands: ['+@all', '-@admin'] },
     { name: 'crawler', keys: ['crawler:*'], commands: ['+@read', '+scan', '+pubsub|channels'], channels: ['*'] },
   ];
-  const acl = serverUsers({ users, defaultUser: 'open', engine: engine.kind });
-  const config = acl.replace(/^user (default|shop|blog|crawler) /gm, '$&on nopass ');
+  const acl = serverUsers({ users, defaultUser: { servers: true, sentinels: 'same' }, engine: engine.kind }).replace(
+    /^user default .*/,
+    '',
+  );
+  const config = acl.replace(/^user (shop|blog|crawler) /gm, '$&on nopass ');
 
   it("can neither list nor change each other's keys and channels, unless they name the command", () =>
     withServer(engine, config, async ({ ask }) => {

@@ -4,12 +4,12 @@ import { describe, expect, it } from 'vitest';
 import { redisTemplate, sentinelTemplate, type TemplateFacts } from '../../../src/constructs/agent/config-templates.js';
 import type { TlsConfig } from '../../../src/programs/agent/config/config-files.js';
 import {
-  defaultUserAuth,
   identity,
   readSentinelConf,
   redisConf,
   sentinelConf,
 } from '../../../src/programs/agent/config/config-files.js';
+import { hashOf } from '../../../src/programs/agent/secrets/passwords.js';
 import { ask } from '../../../src/redis/connection.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
 import { freshAddress } from '../../support/agent/addresses.js';
@@ -18,6 +18,8 @@ import { TEMPLATE_FACTS } from '../../support/agent/template-facts.js';
 
 const SENTINEL_PORT = 26379;
 const AWKWARD = String.raw` it's "quoted" # \a\\ $HOME pässwörd→`;
+const LOGIN = { user: 'default', password: AWKWARD };
+const DEFAULT_USER = `user default on #${hashOf(AWKWARD)} #${hashOf('other')} ~* &* +@all`;
 
 /** Writes a config file, by default in a folder with a space in its name. */
 function written(text: string, dir = join(temporary(), 'a folder')) {
@@ -35,7 +37,6 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
       const me = freshAddress();
       const dir = join(temporary(), 'a "folder"');
       mkdirSync(dir);
-      const passwords = { used: AWKWARD, accepted: 'other' };
       const text = redisConf({
         busyReplyMs: 1500,
         template: redisTemplate(TEMPLATE_FACTS, 'databases 16\n'),
@@ -44,8 +45,8 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
         dir,
         pidFile: join(dir, 'redis.pid'),
         me,
-        auth: defaultUserAuth(passwords),
-        login: { password: AWKWARD },
+        auth: { password: AWKWARD, userLines: [DEFAULT_USER] },
+        login: LOGIN,
       });
       const { config } = written(text);
       const server = await startServer({ engine, host: me, config, password: AWKWARD });
@@ -57,8 +58,6 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
       expect(await server.redis('CONFIG', 'GET', 'dir')).toEqual(['dir', dir]);
       expect(await server.redis('CONFIG', 'GET', 'replica-priority')).toEqual(['replica-priority', '0']);
       expect(await server.redis('ROLE')).toEqual(['slave', me, 1, expect.any(String), -1]);
-      // The default user must keep all its permissions. Since Valkey 9.1, they include the databases.
-      expect(String(await server.redis('ACL', 'LIST'))).toMatch(/~\* &\* (alldbs )?\+@all/);
     },
   );
 
@@ -83,9 +82,9 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
         servers: [me, second, third],
         sentinels: [me, second, third],
         sentinelIds,
-        auth: defaultUserAuth({ used: AWKWARD, accepted: 'other' }),
-        serverLogin: { password: AWKWARD },
-        sentinelLogin: { password: AWKWARD },
+        auth: { userLines: [DEFAULT_USER] },
+        serverLogin: LOGIN,
+        sentinelLogin: LOGIN,
         master: second,
         configEpoch: 7,
         leaderEpoch: 8,
@@ -145,7 +144,7 @@ function rendered(tls?: TlsConfig): string[][] {
     pidFile: '/run/pid',
     me: 'cache-0.shop',
     auth: { userLines: [] },
-    login: {},
+    login: LOGIN,
   };
   const sentinel = {
     ...{
@@ -164,7 +163,14 @@ function rendered(tls?: TlsConfig): string[][] {
       sentinelIds: ['a'],
       master: 'cache-0.shop',
     },
-    ...{ auth: { userLines: [] }, serverLogin: {}, sentinelLogin: {}, configEpoch: 1, leaderEpoch: 1, currentEpoch: 1 },
+    ...{
+      auth: { userLines: [] },
+      serverLogin: LOGIN,
+      sentinelLogin: LOGIN,
+      configEpoch: 1,
+      leaderEpoch: 1,
+      currentEpoch: 1,
+    },
   };
   return [redisConf({ ...server, tls }), sentinelConf({ ...sentinel, tls })].map((text) => text.split('\n'));
 }

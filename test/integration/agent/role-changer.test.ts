@@ -10,6 +10,7 @@ import { redisConf } from '../../../src/programs/agent/config/config-files.js';
 import { newLocalUser, RoleChanger } from '../../../src/programs/agent/election/role-changer.js';
 import type { Role } from '../../../src/programs/agent/protocol/state.js';
 import { Connection } from '../../../src/redis/connection.js';
+import { internalLogin } from '../../../src/redis/internal-users.js';
 import { freshAddress } from '../../support/agent/addresses.js';
 import { hasEngine, PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
 import { startPolling } from '../../support/agent/polling.js';
@@ -22,14 +23,17 @@ import { versionOf } from '../../support/old-engines.js';
 async function member(engine: string, strict = true, topology = 'cache', lineage = 'own') {
   const me = freshAddress();
   const context = testContext([me], { ENGINE: engine, TOPOLOGY: topology, STRICT: strict ? 'yes' : 'no' });
-  const { settings, accounts, passwords } = context;
+  const { settings, accounts } = context;
   const [dir, config] = [join(settings.dataDir, 'redis'), join(settings.runDir, 'redis.conf')];
   mkdirSync(dir);
-  const { password, userLines } = accounts.auth('server', passwords, commonAclRules(settings));
+  const { password, userLines } = accounts.serverAuth(commonAclRules(settings));
   const auth = { password, userLines: [...userLines, newLocalUser(settings.passwordsDir)] };
   const template = redisTemplate(TEMPLATE_FACTS, 'appendonly yes\nsave ""\nrepl-diskless-sync-delay 0');
   const place = { bind: me, me, port: PORT, dir, pidFile: join(dir, 'pid') };
-  writeFileSync(config, redisConf({ ...place, template, auth, busyReplyMs: 1000, login: { password: PASSWORD } }));
+  writeFileSync(
+    config,
+    redisConf({ ...place, template, auth, busyReplyMs: 1000, login: internalLogin('replication', PASSWORD) }),
+  );
   const server = await startServer({ engine, host: me, config });
   let lastTerm = 0;
   const changer = new RoleChanger(context, () => ({ epoch: lastTerm, lineage, requiredLineage: lineage }));

@@ -17,7 +17,11 @@ describe.each(['redis', 'valkey'] as const)('with %s', (engine) => {
       const host = freshAddress();
       const dir = temporary();
       const config = join(dir, 'server.conf');
-      const rights: AclProps = { users: [{ name: 'shop' }], defaultUser: 'closed', engine };
+      const rights: AclProps = {
+        users: [{ name: 'shop' }],
+        defaultUser: { servers: true, sentinels: 'same', isClosed: true },
+        engine,
+      };
       // The agent adds the password in the same way.
       const users = serverUsers(rights).replace('user shop ', `user shop on #${hashOf(LOGIN.password)} `);
       writeFileSync(config, `bind ${host}\nport ${PORT}\ndir ${dir}\nappendonly yes\nappendfsync always\n${users}`);

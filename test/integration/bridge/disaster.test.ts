@@ -60,14 +60,14 @@ it('a standby stays read-only when it loses pods and volumes, and can be backed 
   await expect.poll(() => read(west, 'second', 'cache-2'), SOON).toBe('value');
   expect(west.acknowledged.size).toBe(0);
 
-  const { password } = west.server('cache-0');
+  const { user, password } = west.server('cache-0');
   const { agentPort, masterName } = west.rehearsal.endpoints;
   const source = new SentinelSource({
     masterName,
     sentinels: [],
     agentPort,
     standbyServers: west.rehearsal.servers.map((pod) => west.server(pod)),
-    login: () => ({ password }),
+    login: () => ({ user, password }),
   });
   await expect.poll(() => source.replicas().then(({ length }) => length), SOON).toBe(2);
   expect(await source.incarnation()).toBe((await incarnationOf(west.rehearsal)).id);

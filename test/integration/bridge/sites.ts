@@ -2,7 +2,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished } from 'vitest';
 import { switchSites } from '../../../src/cli/promote/run.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { discoveryOf } from '../../../src/cli/rehearse/view.js';
 import type { SiteBridge } from '../../../src/cli/shared/bridge-pod.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import type { BridgeCommand, BridgeEvent, BridgeState, BridgeStatus } from '../../../src/contract/site.js';
@@ -11,6 +10,7 @@ import { Connection } from '../../../src/redis/connection.js';
 import type { Endpoint } from '../../../src/redis/endpoint.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 import { freePort } from '../../support/free-port.js';
+import { asAdmin, feederSettings } from '../../support/logins.js';
 import { Link } from '../mover/support/link.js';
 import { type AgentContext, rehearsed } from '../topology/support/rehearsed.js';
 
@@ -45,25 +45,19 @@ export class Site implements SiteBridge {
   }
 
   connectTo({ link, rehearsal }: Site, password?: string): void {
-    this.peer = () => ({ ...link.endpoint, password: password ?? rehearsal.endpoints.password });
+    this.peer = () => ({ ...link.endpoint, password: password ?? rehearsal.endpoints.internalPassword });
   }
 
   server(pod: string): Endpoint {
-    const { endpoints } = this.rehearsal;
-    return discoveryOf(endpoints, 2000).server(endpoints.addressOf(pod), endpoints.serverPort);
+    return asAdmin(this.rehearsal, pod);
   }
 
   startBridge(): void {
-    const { servers, endpoints } = this.rehearsal;
-    const { password, agentPort } = endpoints;
-    const host = '127.0.0.1';
-    const agents = servers.map((pod) => ({ host: endpoints.addressOf(pod), port: agentPort }));
+    const settings = feederSettings(this.rehearsal);
     const instance = new Bridge(
       {
-        host,
-        topology: { agents, servers: servers.map((pod) => this.server(pod)), password },
-        feed: { host, port: 0, password },
-        listener: { host, port: this.port, password },
+        ...settings,
+        listener: { host: settings.host, port: this.port, password: settings.topology.password },
         peer: this.peer as () => Endpoint,
       },
       (event) => this.record(event),

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Size } from 'cdk8s';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Profile } from '../../../src/index.js';
 import type { RedisClient } from '../../../src/redis/client.js';
 import { example } from '../../repository/docs/support/examples.js';
@@ -97,8 +98,11 @@ it.for([
   async ([line, profile, replicaPort], { skip, annotate }) => {
     const program = PROGRAMS.find(({ name }) => name.startsWith(`${line}.`));
     if (!program || !REDIS_SHAKE) return skip(`REDIS_SHAKE must be set, and ENGINES must list ${line}`);
-    const props = { engine: engineOf(program), profile, memory: Size.gibibytes(1) };
-    const { rehearsal, master } = await healthyRehearsal(props, { searchPath: searchPathOf(program) });
+    const shake = { name: 'shake', commands: ['+ping', '+info', '+psync', '+replconf'] };
+    const auth = Auth.fromSecret(undefined, { users: [shake], defaultUser: 'used' });
+    const secret = { password: 'default', shake: 'shake' };
+    const props = { auth, engine: engineOf(program), profile, memory: Size.gibibytes(1) };
+    const { rehearsal, master } = await healthyRehearsal(props, { secret, searchPath: searchPathOf(program) });
     const { addressOf, password = '', servers, redisPort: port } = rehearsal.endpoints;
     const source = clientOf({ host: addressOf(master), port, password });
     for (let first = 0; first < KEYS; first += BATCH) {
@@ -107,7 +111,7 @@ it.for([
     const nodes = await startCluster(program);
     // RedisShake exits if the filter lets one of the topology's own keys or messages reach this user.
     for (const node of nodes) await node.ask('ACL', 'SETUSER', 'app', 'on', '>secret', '~app:*', '~cutover:*', '+@all');
-    const env = { SOURCE_PASSWORD: password, TARGET_PASSWORD: 'secret' };
+    const env = { SHAKE_PASSWORD: 'shake', SOURCE_PASSWORD: password, TARGET_PASSWORD: 'secret' };
     const values = {
       'production-0:6379': `${addressOf(master)}:${port}`,
       'production-1:6381': `${addressOf(servers.find((pod) => pod !== master) as string)}:${replicaPort}`,

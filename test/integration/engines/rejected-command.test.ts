@@ -1,7 +1,9 @@
 // @module-tag long
+
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Persistence, Profile, type RedisSentinelProps } from '../../../src/index.js';
+import { asAdmin } from '../../support/logins.js';
 import { startSites } from '../bridge/sites.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
 import { clientOf, SOON } from './support.js';
@@ -42,8 +44,7 @@ it('the head of a standby exits at a command that fails, and then gets the write
   }
   // A value of another type makes the command fail on the head, as a missing module would.
   const head = rehearsal.servers[0] as string;
-  const { addressOf, serverPort, password } = rehearsal.endpoints;
-  const client = clientOf({ host: addressOf(head), port: serverPort, password });
+  const client = clientOf(asAdmin(rehearsal, head));
   const setReadOnly = (value: string) => client.ask('CONFIG', 'SET', 'replica-read-only', value);
   await Promise.all([setReadOnly('no'), client.ask('RPUSH', 'log', 'wrong'), setReadOnly('yes')]);
   await east.onMaster(...APPEND);

@@ -87,9 +87,9 @@ test(
     const second = await new RunningMover(c, topologySide('source', b)).until('following');
     expect(await podOf(b).ask('APPEND', 'key', 'b')).toBe(2);
     expect(await podOf(b).ask('ACL', 'USERS')).toEqual([
-      'agent:local',
-      'default',
+      ...['agent', 'agent:local', 'cli:admin', 'default', 'diagnostics', 'exporter', 'mover'],
       ...Array(4).fill(expect.stringMatching(/^replica:epoch-/)),
+      ...['replication', 'sentinel', 'verification'],
     ]);
 
     await second.cutOver();

@@ -5,7 +5,7 @@ import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
 import { query } from '../../../src/redis/client.js';
 import { differences } from '../../support/compare-servers.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
-import { SECRET, SHOP, TOPOLOGY, USERS } from '../topology/support/users.js';
+import { SECRET, SHOP, USERS } from '../topology/support/users.js';
 import { Application } from './support/application.js';
 import { fillWithAll } from './support/contents.js';
 import {
@@ -155,7 +155,7 @@ test('a topology with ACL users is opened and fenced for those users', { tags: '
     server(),
     receivingTopology({ auth, verification: {} }, undefined, SECRET),
   ]);
-  const migration = await new RunningMover(rehearsal, source, 'from', TOPOLOGY).until('following');
+  const migration = await new RunningMover(rehearsal, source).until('following');
   const { host, port } = podOf(rehearsal).endpoint;
   const write = () => query({ host, port, user: 'shop', password: SHOP }, 'SET', 'shop:key', 'value');
   await migration.cutOver();

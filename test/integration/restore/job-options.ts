@@ -4,20 +4,13 @@ import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { RestoreJobOptions } from '../../../src/programs/backup/restore/job.js';
 import type { Loadable } from '../../../src/programs/backup/restore/load.js';
 import { incarnationOf } from '../../support/feeder-client.js';
+import { feederSettings } from '../../support/logins.js';
 import { untilLogged } from '../topology/support/agent.js';
 import { backupOf, DEFAULT_PROGRAM, foreignBackup, restored, startServer } from './support.js';
 
-export function jobOptions({ endpoints, servers }: Rehearsal, request: string, backup: Loadable): RestoreJobOptions {
-  const { password } = endpoints;
-  const hosts = servers.map((pod) => endpoints.addressOf(pod));
+export function jobOptions(rehearsal: Rehearsal, request: string, backup: Loadable): RestoreJobOptions {
   return {
-    topology: {
-      agents: hosts.map((host) => ({ host, port: endpoints.agentPort })),
-      servers: hosts.map((host) => ({ host, port: endpoints.serverPort, password })),
-      password,
-    },
-    feed: { host: '127.0.0.1', port: 0, password },
-    host: '127.0.0.1',
+    ...feederSettings(rehearsal),
     allowFunctions: false,
     request,
     find: async () => backup,

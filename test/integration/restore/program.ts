@@ -18,11 +18,12 @@ const REPORT_MEMORY = "process.on('exit', () => fs.writeSync(2, fs.readFileSync(
  * @throws Error - if the program exits with an error
  */
 export async function runBackupProgram(
-  { endpoints }: Rehearsal,
+  rehearsal: Rehearsal,
   command: 'take' | 'restore',
   variables: Readonly<Record<string, string>>,
   timeoutMs?: number,
 ) {
+  const { endpoints } = rehearsal;
   const folder = mkdtempSync(join(tmpdir(), 'backup-program-'));
   const file = (name: string, content: unknown) => {
     writeFileSync(join(folder, name), String(content));
@@ -30,7 +31,7 @@ export async function runBackupProgram(
   };
   const addresses = (pods: readonly string[], port: number) =>
     pods.map((pod) => `${endpoints.addressOf(pod)}:${port}`).join(',');
-  const { tls, password } = endpoints;
+  const { tls, internalPassword } = endpoints;
   for (const [name, pem] of Object.entries({ 'ca.crt': tls?.ca, 'tls.crt': tls?.cert, 'tls.key': tls?.key }))
     file(name, pem);
   const env = {
@@ -38,12 +39,12 @@ export async function runBackupProgram(
     TOPOLOGY: 'cache',
     MASTER_NAME: endpoints.masterName,
     SENTINELS: addresses(endpoints.sentinels, endpoints.sentinelPort),
-    BACKUP_PASSWORD_FILE: 'none',
+    BACKUP_PASSWORD_FILE: join(rehearsal.container('cache-0', 'agent').plan.env.USERS_DIR ?? '', 'backup'),
     POD_IP: '127.0.0.1',
     AGENT_PORT: `${endpoints.agentPort}`,
     FEED_PORT: `${await freePort()}`,
     TOPOLOGY_SERVERS: addresses(endpoints.servers, endpoints.serverPort),
-    ...(password !== undefined && { TOPOLOGY_PASSWORD_FILE: file('password', password) }),
+    TOPOLOGY_PASSWORD_FILE: file('password', internalPassword),
     ...(tls && { TOPOLOGY_TLS_DIR: folder, TOPOLOGY_TLS_CLIENT: 'yes' }),
     ...variables,
   };

@@ -17,7 +17,7 @@ const WRITES = `redis.call('SET', 'written', 'yes') ${SPIN} return 'done'`;
 function run(rehearsal: Rehearsal, pod: string, script: string, seconds: number): Promise<Outcome> {
   const { endpoints } = rehearsal;
   const server = { host: endpoints.addressOf(pod), port: endpoints.redisPort };
-  const login = { user: endpoints.userOf(pod), password: endpoints.passwordOf(pod, 'server') };
+  const login = { user: endpoints.user, password: endpoints.password };
   return ask({ ...server, ...login }, ['EVAL', script, '0', String(seconds)], 60_000);
 }
 

@@ -19,7 +19,7 @@ const recovers = (rehearsal: Rehearsal) => untilEvaluated(rehearsal, ({ verdict 
 it('status is unhealthy while the master refuses writes or clients, and gives the reason', async () => {
   const { rehearsal, master } = await healthyRehearsal({ memory: Size.mebibytes(128) });
   const { endpoints } = rehearsal;
-  const password = endpoints.passwordOf(master, 'server');
+  const { password } = endpoints;
   const client = Connection.open({ host: endpoints.addressOf(master), port: endpoints.redisPort, password });
   await recovers(rehearsal);
 
@@ -45,7 +45,7 @@ it('if a full master refuses SUBSCRIBE, as Redis 8.8 does, status reports that c
   await recovers(rehearsal);
   await rehearsal.view.redis(master, 'CONFIG', 'SET', 'maxmemory', '1');
   const { endpoints } = rehearsal;
-  const password = endpoints.passwordOf(master, 'server');
+  const { password } = endpoints;
   const client = Connection.open({ host: endpoints.addressOf(master), port: endpoints.redisPort, password });
   const isRefused = (await client.send(['SUBSCRIBE', 'news'])).kind !== 'reply';
   client.close();

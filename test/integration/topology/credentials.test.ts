@@ -47,7 +47,7 @@ interface Credential {
 }
 
 const CREDENTIALS: readonly Credential[] = [
-  { name: 'the topology', values: [NEW, OLD] },
+  { name: 'the internal password', values: [NEW, OLD] },
   ...INTERNAL_USERS.map(
     (user): Credential => ({ name: user, user, values: [derivedPassword(NEW, user), derivedPassword(OLD, user)] }),
   ),
@@ -58,7 +58,7 @@ const CREDENTIALS: readonly Credential[] = [
 ];
 
 const PROPS: RedisSentinelProps = {
-  auth: Auth.fromSecret(undefined, { key: 'topology', users: [{ name: 'shop' }] }),
+  auth: Auth.fromSecret(undefined, { users: [{ name: 'shop' }] }),
   verification: { drill: Drill.switchover() },
   backup: { schedule: '0 3 * * *', to: 's3:bucket' },
   metrics: { exporter: {} },
@@ -97,7 +97,7 @@ async function start(props: RedisSentinelProps) {
   const objects = objectsOf({ ...PROPS, ...props });
   const stringData = { password: OWN_PASSWORDS.backup };
   const backupSecret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'cache-backup-auth' }, stringData };
-  const secrets = withSecret(objects, { ...OWN_PASSWORDS, topology: OLD });
+  const secrets = withSecret(objects, { ...OWN_PASSWORDS, internal: OLD });
   const rehearsal = await Rehearsal.create([...secrets, backupSecret], {});
   closeAfterTest(rehearsal);
   rehearsal.start();
@@ -161,7 +161,7 @@ function credentialsIn({ rehearsal }: Topology, text: string): string[] {
   });
   const secrets = [
     ...CREDENTIALS,
-    { name: "the topology's hash", values: [hashOf(NEW), hashOf(OLD)] },
+    { name: "the internal password's hash", values: [hashOf(NEW), hashOf(OLD)] },
     { name: 'agent:local', values: localPasswords },
   ];
   const found = secrets.filter(({ values }) => values.some((value) => value !== undefined && text.includes(value)));
@@ -202,7 +202,7 @@ it.for<[string, 'redis' | 'valkey', RedisSentinelProps]>([
     const events = users.map(({ user, values }) =>
       openSession({ host: addressOf(master), port: sentinelPort, user, password: values.at(-1) }, ['PSUBSCRIBE', '*']),
     );
-    rehearsal.changePassword(NEW, 'topology');
+    rehearsal.changePassword(NEW, 'cache-internal-auth/password');
     for (const pod of rehearsal.servers) rehearsal.refreshSecret(pod);
     await untilLogged(rehearsal, 'password-used by=server,sentinel');
 

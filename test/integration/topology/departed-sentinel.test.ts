@@ -1,10 +1,12 @@
 // @module-tag long
 // In a scale-down, a replaced pod can discover a pod that is still shutting down.
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile, Sentinels } from '../../../src/index.js';
 import { sentinelPeers } from '../../../src/redis/sentinel.js';
+import { replicaLogin } from '../../support/logins.js';
 import { bareServer, SOON } from '../engines/support.js';
 import { PROGRAMS, type Program } from '../mover/support/plain-server.js';
 import { timesLogged } from './support/agent.js';
@@ -58,7 +60,7 @@ it('a Sentinel that has left does not block the removal of its replica', async (
   const { rehearsal, master } = await healthyRehearsal();
   const { endpoints, view } = rehearsal;
   const replica = await bareServer(PROGRAMS[0] as Program, '--replica-priority', '0');
-  await replica.ask('CONFIG', 'SET', 'masterauth', endpoints.password ?? '');
+  await replica.ask('CONFIG', 'SET', ...Object.entries(replicaLogin(rehearsal)).flat());
   await replica.ask('REPLICAOF', endpoints.addressOf(master), String(endpoints.redisPort));
   await expect.poll(() => view.replicasSeenBy(POD), SOON).toHaveLength(3);
   await announceDepartedSentinel(rehearsal);

@@ -1,15 +1,17 @@
 // @module-tag long
+
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Tls } from '../../../src/constructs/tls/tls.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
+import { derivedPassword } from '../../../src/redis/internal-users.js';
 import { hasEngine } from '../../support/agent/engine.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { untilLogged } from './support/agent.js';
 import { canExport, RehearsedExporter } from './support/exporter.js';
-import { NEW, OLD, startWithOld } from './support/passwords.js';
+import { NEW, startWithOld } from './support/passwords.js';
 import { objectsOf } from './support/rehearsed.js';
 import { startWithUsers, USERS } from './support/users.js';
 import { forget, refusedIn } from './support/users-guarantees.js';
@@ -30,13 +32,17 @@ it("the exporter's password file has the pod's current password, before and afte
   const { rehearsal } = await startWithOld(METRICS);
   expect(rehearsal.notes).toContain('the exporters are not run');
   for (const [password, becomes] of [
-    [OLD, async () => {}],
+    [rehearsal.endpoints.internalPassword, async () => {}],
     [NEW, change],
   ] as const) {
     await becomes(rehearsal);
+    const derived = derivedPassword(password, 'exporter');
     for (const pod of rehearsal.servers) {
       const address = rehearsal.endpoints.addressOf(pod);
-      const expected = { [`redis://${address}:6379`]: password, [`redis://${address}:26379`]: password };
+      const expected = {
+        [`redis://exporter@${address}:6379`]: derived,
+        [`redis://exporter@${address}:26379`]: derived,
+      };
       const isSo = () => JSON.stringify(mapOf(rehearsal, pod)) === JSON.stringify(expected);
       await rehearsal.until(isSo, `the file of ${pod} holds another password`);
     }
@@ -44,12 +50,19 @@ it("the exporter's password file has the pod's current password, before and afte
 }, 90_000);
 
 it.skipIf(!canExport)(
-  'redis_exporter reads the password file, and reloads it after a rotation',
+  'redis_exporter reads the password file, lists no keys, and reloads the file after a rotation',
   async () => {
     const { rehearsal, master } = await startWithOld(METRICS);
     const exporter = new RehearsedExporter(rehearsal, objectsOf(METRICS), master);
     const pages = [undefined, exporter.sentinelPage()];
     for (const page of pages) await rehearsal.until(() => exporter.isUp(page), `${page ?? 'its server'} is not up`);
+    await rehearsal.view.redis(master, 'SET', 'session:private', '1');
+    const target = `/scrape?target=redis://${rehearsal.endpoints.addressOf(master)}:${rehearsal.endpoints.serverPort}`;
+    for (const query of ['check-keys=*', 'check-keys=db0%3Dsession:*', 'check-single-keys=session:private']) {
+      const page = await exporter.read(`${target}&${query}`);
+      expect(page).toMatch(/^redis_up 1$/m);
+      expect(page, query).not.toMatch(/session:private.* [1-9]/);
+    }
     // The old password works until the pods are restarted, so a successful scrape does not prove a reload.
     const timesRead = () => exporter.log.split('Loaded 2 entries').length - 1;
     const before = timesRead();

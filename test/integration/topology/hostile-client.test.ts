@@ -5,10 +5,10 @@ import { epochOf } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { sendAs } from './support/users.js';
 
-it('keeps the master and its data after a client has announced a non-member to the Sentinels', async () => {
+it('keeps the master and its data after an administrator has announced a non-member to the Sentinels', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const send = (...command: string[]) =>
-    sendAs(rehearsal, 'server', master, { password: rehearsal.endpoints.password }, command);
+    sendAs(rehearsal, 'server', master, rehearsal.endpoints.adminOf(master), command);
   expect(await send('SET', 'order', '1')).toMatchObject({ reply: 'OK' });
 
   await send('PUBLISH', '__sentinel__:hello', `127.0.0.1,1,${'a'.repeat(40)},100,mymaster,127.0.0.1,2,100`);

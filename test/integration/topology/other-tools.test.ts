@@ -1,6 +1,8 @@
 // @module-tag long
+
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/index.js';
+import { replicaLogin } from '../../support/logins.js';
 import { bareServer, SOON } from '../engines/support.js';
 import { PROGRAMS, type Program } from '../mover/support/plain-server.js';
 import { timesLogged } from './support/agent.js';
@@ -34,7 +36,7 @@ it('the Sentinels forget a foreign replica that has left', { timeout: 420_000 },
   const { rehearsal, master } = await healthyRehearsal();
   const { endpoints, sentinels, view } = rehearsal;
   const foreign = await bareServer(PROGRAMS[0] as Program, '--replica-priority', '0');
-  await foreign.ask('CONFIG', 'SET', 'masterauth', endpoints.password ?? '');
+  await foreign.ask('CONFIG', 'SET', ...Object.entries(replicaLogin(rehearsal)).flat());
   await foreign.ask('REPLICAOF', endpoints.addressOf(master), String(endpoints.redisPort));
   for (const pod of sentinels) await expect.poll(() => view.replicasSeenBy(pod), SOON).toHaveLength(3);
   await foreign.end();

@@ -78,7 +78,6 @@ it.skipIf(!hasOpenssl())('receives with TLS and users', { timeout: TIMEOUT_MS },
     return [`--tls-${part === 'ca' ? 'ca-cert' : part}-file`, path];
   });
   const feeder = await startFeeder(rehearsal, ['--tls-port', String(port), ...files]);
-  await feeder.ask('ACL', 'SETUSER', 'replication', 'on', `>${password}`, '+@all');
   expect((await sendOrder(rehearsal, attachOrder(feeder), { password })).code).toBe(401);
   const offset = await load(rehearsal, feeder, { ...attachOrder(feeder), port }, TOPOLOGY);
   // The status 202 means that the promotion is recorded, but the Sentinels are still starting.
@@ -90,14 +89,17 @@ it.skipIf(!hasOpenssl())('receives with TLS and users', { timeout: TIMEOUT_MS },
 
 it('changes its password while it receives', { timeout: TIMEOUT_MS }, async () => {
   const rehearsal = await receivingRehearsal({ auth: Auth.literal(OLD), allowInsecureAuth: true });
+  const previous = rehearsal.endpoints.internalPassword;
   rehearsal.changePassword(NEW);
   for (const pod of rehearsal.pods) rehearsal.refreshSecret(pod);
   const usesNew = (pod: string) => async () =>
-    String(await rehearsal.view.redis(pod, 'CONFIG', 'GET', 'masterauth')).includes(NEW);
+    String(await rehearsal.view.redis(pod, 'CONFIG', 'GET', 'masterauth')).includes(
+      derivedPassword(NEW, 'replication'),
+    );
   for (const pod of rehearsal.pods)
     await rehearsal.until(usesNew(pod), `${pod} uses the old password`, { everyMs: 500 });
   const offset = await load(rehearsal, await startFeeder(rehearsal));
-  expect(await sendOrder(rehearsal, { order: 'promote', offset }, { password: OLD })).toMatchObject({ code: 200 });
+  expect(await sendOrder(rehearsal, { order: 'promote', offset }, { password: previous })).toMatchObject({ code: 200 });
   await rehearsal.healthy();
   await untilLogged(rehearsal, 'password-used');
 });

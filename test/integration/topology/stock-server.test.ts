@@ -1,4 +1,5 @@
 // @module-tag long
+
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -6,6 +7,7 @@ import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { type EngineServer, hasEngine, startServer, temporary } from '../../support/agent/engine.js';
+import { replicaLogin } from '../../support/logins.js';
 import { ALL, fill, KEYS, rewrite } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { appendOnlyFile, onVolume } from './support/volume.js';
@@ -45,8 +47,17 @@ describe.each(['redis', 'valkey'] as const)('a stock %s server', (engine) => {
  * the Sentinels would treat a replica of the master as a member of the topology.
  */
 async function replicaOutside(rehearsal: Rehearsal, replica: string): Promise<EngineServer> {
-  const { addressOf, redisPort, password } = rehearsal.endpoints;
-  const follow = ['--replicaof', addressOf(replica), String(redisPort), '--masterauth', password ?? ''];
+  const { addressOf, redisPort } = rehearsal.endpoints;
+  const { masteruser, masterauth } = replicaLogin(rehearsal);
+  const follow = [
+    '--replicaof',
+    addressOf(replica),
+    String(redisPort),
+    '--masteruser',
+    masteruser,
+    '--masterauth',
+    masterauth,
+  ];
   const server = await startServer({ engine: rehearsal.engine }, ...follow);
   const isLinked = async () => String(await server.redis('INFO', 'replication')).includes('master_link_status:up');
   await rehearsal.until(isLinked, 'a replica outside is not let in, or does not take the copy');

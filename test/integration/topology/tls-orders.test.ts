@@ -40,7 +40,7 @@ async function receiving(tls: Tls, agent?: string) {
     const topology = new ReceivingTopology({
       agents: [address],
       servers: [{ ...address, tls }],
-      password: endpoints.password,
+      password: endpoints.internalPassword,
     });
     return topology.order(0, await topology.status(0), ATTACH);
   };

@@ -1,10 +1,12 @@
 // @module-tag long
+
 import { isIP } from 'node:net';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { Tls } from '../../../src/index.js';
 import { ask } from '../../../src/redis/connection.js';
+import { derivedPassword } from '../../../src/redis/internal-users.js';
 import { isList } from '../../../src/redis/outcome.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
 import { hasOpenssl } from '../../support/openssl.js';
@@ -145,11 +147,11 @@ it.skipIf(!hasOpenssl())(
     const tls = Tls.fromSecret(undefined, { transition: 'prefer' });
     const { rehearsal, master } = await healthyRehearsal({ tls }, { named: true, agent: await fastRenewalAgent() });
     const [pod = ''] = rehearsal.servers;
-    const { masterName, password = '', redisPort } = rehearsal.endpoints;
+    const { masterName, internalPassword, redisPort } = rehearsal.endpoints;
     const tell = (...command: string[]) => rehearsal.view.sentinel(pod, 'SENTINEL', ...command);
     await tell('REMOVE', masterName);
     await tell('MONITOR', masterName, rehearsal.endpoints.addressOf(master), String(redisPort), '2');
-    await tell('SET', masterName, 'auth-pass', password);
+    await tell('SET', masterName, 'auth-user', 'sentinel', 'auth-pass', derivedPassword(internalPassword, 'sentinel'));
     expect(await forms(rehearsal)).toEqual(['address', 'name']);
 
     await untilLogged(rehearsal, 'sentinel-killed reason=announces-ip-addresses', [pod]);

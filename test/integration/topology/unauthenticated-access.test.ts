@@ -79,9 +79,8 @@ it('the server and Sentinel passwords can both be rotated without downtime', asy
   rehearsal.changePassword('another');
   for (const pod of rehearsal.servers) rehearsal.refreshSecret(pod);
   await rehearsal.until(
-    async () =>
-      rehearsal.servers.every((pod) => rehearsal.log(pod, 'agent').split('"event":"password-used"').length === 3),
-    'not all use both new passwords',
+    async () => rehearsal.servers.every((pod) => rehearsal.log(pod, 'agent').includes('"event":"password-used"')),
+    'not all use the new internal password',
   );
   expect(await answers(rehearsal, 'another')).toEqual({ servers: ['reply'], sentinels: ['reply'] });
   for (const pod of [...rehearsal.servers].reverse()) {

@@ -4,22 +4,20 @@ import { Auth, type DefaultUser } from '../../../src/constructs/auth/auth.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { acknowledged } from './support/master-terms.js';
 import { roll } from './support/passwords.js';
-import { healthyRehearsal, objectsOf } from './support/rehearsed.js';
-import { admitting, loginOf, SECRET, SHOP, TOPOLOGY } from './support/users.js';
-
-const KEY = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'cache-auth' }, stringData: SECRET };
+import { healthyRehearsal, objectsOf, withSecret } from './support/rehearsed.js';
+import { admitting, loginOf, SECRET, SHOP } from './support/users.js';
 
 it('enabling ACL users under load with the documented steps loses no write', async () => {
   const { rehearsal } = await healthyRehearsal({}, { secret: SECRET });
   const step = async (defaultUser?: DefaultUser) => {
     const users = [{ name: 'shop', keys: ['shop:*'] }];
     const props: RedisSentinelProps = { auth: Auth.fromSecret(undefined, { users, defaultUser }), verification: true };
-    rehearsal.apply([...objectsOf(props), KEY]);
+    rehearsal.apply(withSecret(objectsOf(props), SECRET));
     await roll(rehearsal);
     const verified = await rehearsal.verify();
     expect(verified?.code, `${defaultUser}: ${verified?.output}`).toBe(0);
   };
-  const before = rehearsal.writer({ password: TOPOLOGY, keys: 'shop:' });
+  const before = rehearsal.writer({ password: SECRET.password, keys: 'shop:' });
   await acknowledged(rehearsal, before, 50);
   await step('used');
   expect([await admitting(rehearsal, loginOf('default')), await admitting(rehearsal, loginOf('shop'))]).toEqual([6, 6]);
@@ -27,7 +25,6 @@ it('enabling ACL users under load with the documented steps loses no write', asy
 
   const after = rehearsal.writer({ user: 'shop', password: SHOP, keys: 'shop:' });
   await acknowledged(rehearsal, after, 50);
-  await step('open');
   await step();
   expect(await after.report()).toMatchObject({ lost: 0 });
   expect([await admitting(rehearsal, loginOf('default')), await admitting(rehearsal, loginOf('shop'))]).toEqual([0, 6]);

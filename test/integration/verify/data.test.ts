@@ -17,7 +17,7 @@ const DAMAGE = {
   extra: "r('SELECT', 5) r('SET', 'extra', 1)",
 };
 
-const acl = serverUsers({ users: [], defaultUser: 'closed', engine: 'redis', verification: { compareKeys: 1 } });
+const acl = serverUsers({ defaultUser: { servers: true, sentinels: 'same' }, engine: 'redis' });
 const [user = '', ...permissions] = /^user (verif.*)$/m.exec(acl)?.[1]?.split(' ') ?? [];
 
 describe.each(PROGRAMS)('the comparison of data on $name', (program) => {

@@ -59,7 +59,7 @@ test("an agent accepts a switchover request from the drill's user, but not from 
   expect(await rehearsal.healthy()).toBe(newMaster);
 });
 
-test('the verification user cannot request a switchover unless the topology has that drill', async () => {
+test('the verification user can request a switchover without a deployed drill', async () => {
   const { rehearsal, master } = await startWithUsers({ verification: { drill: Drill.observe() } });
-  expect(await post(rehearsal, master, { id: 'first', epoch: 1 }, SECRET.verification)).toBe(401);
+  expect(await post(rehearsal, master, { id: 'first', epoch: 1 }, SECRET.verification)).toBe(202);
 });

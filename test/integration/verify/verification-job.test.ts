@@ -22,6 +22,8 @@ const PROPS: VerificationJobProps = {
   secrets: {
     servers: { name: 'cache-auth', key: 'redis-password' },
     sentinels: { name: 'cache-auth', key: 'redis-password' },
+    internal: { name: 'cache-internal-auth', key: 'password' },
+    users: { verification: { name: 'cache-internal-auth', key: 'verification' } },
   },
   clientLabels: { 'cdk8s-redis-sentinel/client-cache': 'true' },
   labels: { team: 'platform' },
@@ -56,7 +58,7 @@ describe('the verification Job', () => {
     ['the number of servers', { servers: 5 }],
     ['the quorum', { quorum: 3 }],
     ['the image', { image: 'docker.io/library/node:24' }],
-    ['the Secret', { secrets: { servers: { name: 'other', key: 'password' } } }],
+    ['the Secret', { secrets: { ...PROPS.secrets, users: { verification: { name: 'other', key: 'verification' } } } }],
     ['a label of the pod', { labels: { team: 'other' } }],
     ['a client label', { clientLabels: {} }],
     ['the TTL', { ttl: Duration.hours(1) }],
@@ -110,8 +112,8 @@ describe('the verification Job', () => {
     const { pod } = synth();
     const volume = pod.spec.volumes.find((one: { secret?: object }) => one.secret);
     expect(volume.secret).toEqual({
-      secretName: 'cache-auth',
-      items: [{ key: 'redis-password', path: 'password' }],
+      secretName: 'cache-internal-auth',
+      items: [{ key: 'verification', path: 'password' }],
       defaultMode: 0o440,
     });
     expect(pod.spec.securityContext.fsGroup).toBe(1000);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { EngineKind } from '../../../src/contract/engine/engine.js';
 import { ask } from '../../../src/redis/connection.js';
+import { derivedPassword } from '../../../src/redis/internal-users.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 import { limitOf, versionOf } from '../old-engines.js';
 import { own } from '../own-processes.js';
@@ -47,12 +48,22 @@ export interface ServerOptions {
   readonly atOnce?: boolean;
 }
 
+/** Returns the `user` directives that let agents and Sentinels with this internal password log in, with all permissions. */
+export function internalUsers(password: string): string[] {
+  return (['agent', 'sentinel'] as const).map(
+    (user) => `user ${user} on >${derivedPassword(password, user)} ~* &* +@all`,
+  );
+}
+
 /** Starts a real server on its own loopback address. The server is killed when the test finishes. */
 export async function startServer(options: ServerOptions = {}, ...args: string[]): Promise<EngineServer> {
   const { engine = 'redis', host = freshAddress(), port = PORT, password = PASSWORD, config } = options;
   const dir = options.dir ?? temporary();
   const defaults = ['--bind', host, '--port', String(port), '--dir', dir, '--requirepass', password, '--save', ''];
-  const words = config === undefined ? [...defaults, ...args] : [config, ...(options.sentinel ? ['--sentinel'] : [])];
+  const words =
+    config === undefined
+      ? [...defaults, ...internalUsers(password).flatMap((user) => `--${user}`.split(' ')), ...args]
+      : [config, ...(options.sentinel ? ['--sentinel'] : [])];
   const child = own(spawn(`${engine}-server`, words, { stdio: 'ignore', cwd: dir }));
   const end = new Promise<number | null>((resolve) => {
     child.once('exit', (code) => resolve(code));

@@ -10,7 +10,7 @@ import { ask, type Endpoint } from '../../../src/redis/connection.js';
 import { parseInfo } from '../../../src/redis/info.js';
 import { freshAddress } from './addresses.js';
 import { PASSWORD, temporary } from './engine.js';
-import { TEMPLATE_FACTS } from './template-facts.js';
+import { TEMPLATE_FACTS, writeAclTemplates } from './template-facts.js';
 import { sleep, until } from './wait.js';
 
 const REDIS_CONF = `protected-mode no
@@ -54,6 +54,7 @@ export function makePods(options: PodsOptions = {}): Pod[] {
   writeFileSync(join(config, 'switchover.sh'), switchover);
   writeFileSync(join(config, 'redis.conf'), redisTemplate(facts, options.redisConf ?? REDIS_CONF));
   writeFileSync(join(config, 'sentinel.conf'), sentinelTemplate(facts, SENTINEL_CONF));
+  writeAclTemplates(config);
   const addresses = Array.from({ length: count }, freshAddress);
   return addresses.map(
     (address, ordinal) => new Pod(join(folder, `cache-${ordinal}`), config, ordinal, address, addresses, options),
@@ -74,7 +75,7 @@ export class Pod {
     addresses: readonly string[],
     { env = {}, secret = PASSWORD }: PodsOptions,
   ) {
-    for (const part of ['run', 'data', 'auth']) mkdirSync(join(folder, part), { recursive: true });
+    for (const part of ['run', 'data', 'auth', 'kept']) mkdirSync(join(folder, part), { recursive: true });
     this.env = {
       PATH: process.env.PATH,
       NAMESPACE: 'test',
@@ -110,6 +111,10 @@ export class Pod {
       SWITCH_OVER_ON_SLOW_DISK: 'yes',
       GRACE: '60',
       MEMORY_MIB: '1024',
+      // The default user and the internal users share one Secret here.
+      INTERNAL_PASSWORD_FILE: join(folder, 'auth', 'password'),
+      USERS_DIR: join(folder, 'users'),
+      KEPT_DIR: join(folder, 'kept'),
       PASSWORD_FILE: join(folder, 'auth', 'password'),
       CONFIG_DIR: config,
       DATA_DIR: join(folder, 'data'),

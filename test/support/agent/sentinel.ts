@@ -1,9 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sentinelTemplate } from '../../../src/constructs/agent/config-templates.js';
-import { defaultUserAuth, identity, sentinelConf } from '../../../src/programs/agent/config/config-files.js';
+import { identity, sentinelConf } from '../../../src/programs/agent/config/config-files.js';
+import { internalLogin } from '../../../src/redis/internal-users.js';
 import { freshAddress } from './addresses.js';
-import { type EngineServer, PASSWORD, PORT, startServer, temporary } from './engine.js';
+import { type EngineServer, internalUsers, PASSWORD, PORT, startServer, temporary } from './engine.js';
 import { TEMPLATE_FACTS } from './template-facts.js';
 
 const SENTINEL_PORT = 26379;
@@ -37,13 +38,13 @@ export async function startSentinels(
       masterName: 'mymaster',
       ...epochs,
     };
-    const login = { password: PASSWORD };
+    const login = internalLogin('sentinel', PASSWORD);
     const topology = {
       me,
       servers: [master],
       sentinels: addresses,
       sentinelIds,
-      auth: defaultUserAuth({ used: PASSWORD }),
+      auth: { userLines: [`user default on >${PASSWORD} ~* &* +@all`, ...internalUsers(PASSWORD)] },
       serverLogin: login,
       sentinelLogin: login,
       master,

@@ -6,12 +6,13 @@ import { Clock } from '../../../src/programs/agent/common/clock.js';
 import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
 import { IDENTITY_NAMES } from '../../../src/programs/agent/config/member-names.js';
 import { podConfigOf } from '../../../src/programs/agent/config/pod-config.js';
-import { Accounts } from '../../../src/programs/agent/secrets/accounts.js';
+import { Accounts, listedUsers } from '../../../src/programs/agent/secrets/accounts.js';
 import { Passwords } from '../../../src/programs/agent/secrets/passwords.js';
+import { UserPasswords } from '../../../src/programs/agent/secrets/user-passwords.js';
 import { formatEvent } from '../../../src/programs/agent/state/events.js';
 import { PASSWORD, temporary } from './engine.js';
 import { environment } from './environment.js';
-import { TEMPLATE_FACTS } from './template-facts.js';
+import { TEMPLATE_FACTS, writeAclTemplates } from './template-facts.js';
 
 export interface TestContext extends AgentContext {
   readonly said: string[];
@@ -29,7 +30,12 @@ export function testContext(
   const configDir = temporary();
   writeFileSync(join(configDir, 'redis.conf'), redisTemplate(TEMPLATE_FACTS, ''));
   writeFileSync(join(configDir, 'sentinel.conf'), sentinelTemplate(TEMPLATE_FACTS, ''));
+  writeAclTemplates(configDir);
+  const passwordFile = join(runDir, 'password');
+  writeFileSync(passwordFile, password);
   const own = {
+    PASSWORD_FILE: passwordFile,
+    KEPT_DIR: runDir,
     CONFIG_DIR: configDir,
     POD_NAME: 'cache-0',
     RUN_DIR: runDir,
@@ -41,6 +47,8 @@ export function testContext(
   const settings = readSettings(environment({ ...own, ...changes }));
   const passwords = Passwords.load(runDir, { value: password }) as Passwords;
   if (accepted !== undefined) passwords.activate(password, accepted);
+  const userPasswords = new UserPasswords(runDir, listedUsers(settings));
+  userPasswords.refresh();
   const plan = podConfigOf(settings, { servers: settings.servers, sentinels: settings.sentinels });
   const logged: string[] = [];
   return {
@@ -49,8 +57,8 @@ export function testContext(
     memberNames: IDENTITY_NAMES,
     endpointOf: (host, port) => ({ host, port }),
     passwords,
-    sentinelPasswords: passwords,
-    accounts: new Accounts(settings, passwords, undefined),
+    userPasswords,
+    accounts: new Accounts(settings, passwords, userPasswords),
     clock: new Clock(),
     said: logged,
     log: (event) => logged.push(formatEvent(event)),

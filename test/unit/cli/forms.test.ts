@@ -210,7 +210,12 @@ describe.runIf(hasKustomize)('an overlay of a Kustomize base', () => {
     });
 
   it('can set the namespace without changing anything else', () => {
-    const moved = objects.map((object) => ({ ...object, metadata: { ...object.metadata, namespace: 'caches' } }));
+    const move = (named: object) => ({ ...named, namespace: 'caches' });
+    const moved = objects.map((object) => ({
+      ...object,
+      metadata: { ...object.metadata, namespace: 'caches' },
+      ...(Array.isArray(object.subjects) && { subjects: object.subjects.map(move) }),
+    }));
     expect(sorted(overlay('namespace: caches'))).toEqual(sorted(moved));
   });
 
@@ -292,7 +297,7 @@ describe('a Helm chart', () => {
       plain.images.map((image) => `mirror.example.com/hub/${image.replace('docker.io/', '')}`),
     );
     expect(mirrored.jobs.map((job) => job.length)).toEqual(plain.jobs.map((job) => job.length));
-    expect(new Set([...plain.jobs, ...mirrored.jobs]).size).toBe(4);
+    expect(new Set([...plain.jobs, ...mirrored.jobs]).size).toBe(6);
   });
 
   it('has default values that match its schema', () => {

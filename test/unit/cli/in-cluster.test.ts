@@ -255,8 +255,8 @@ const run = (phase: string, more: object = {}) => ({
   }),
 });
 const MOUNTED = verificationOf({ name: 'cache' })
-  .needs.concat({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'cache-auth' }, data: { password: 'eA==' } })
-  .map(({ kind, metadata }) => ({ kind, metadata, data: { password: 'eA==' } }));
+  .needs.concat({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'cache-internal-auth' } })
+  .map(({ kind, metadata }) => ({ kind, metadata, data: { verification: 'eA==' } }));
 const VERIFY: Answers = {
   ...cluster(),
   'get --ignore-not-found': { out: json({ items: MOUNTED }) },
@@ -345,7 +345,7 @@ describe('verify', () => {
     const standIn = new FakeKubectl({ ...VERIFY, 'get --ignore-not-found': {} }, FILES);
     const { status, stdout } = await standIn.run('verify', 'cache.yaml');
     expect(stdout).toMatch(
-      /^FAIL {2}objects +Secret cache-auth is missing.\n +to fix: kubectl -n caches create secret/,
+      /^FAIL {2}objects +Secret cache-internal-auth is missing.\n +to fix: kubectl -n caches create secret/,
     );
     expect(status).toBe(1);
     expect(standIn.calls.some(({ words }) => words.includes('create'))).toBe(false);

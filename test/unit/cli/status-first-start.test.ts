@@ -131,7 +131,7 @@ test.each([
 });
 
 describe('a generated Secret that is missing', () => {
-  const found = objectsOf('auth: { generated: {} }');
+  const found = objectsOf('auth: none');
   const exited = (exitCode: number, message?: string) => ({
     containerStatuses: [{ name: 'create-secret', state: { terminated: { exitCode, message, reason: 'OOMKilled' } } }],
   });
@@ -139,7 +139,12 @@ describe('a generated Secret that is missing', () => {
   const NO_IMAGE = { containerStatuses: [{ name: 'create-secret', state: { waiting: { reason: 'ErrImagePull' } } }] };
 
   test.each([
-    ['failed', [FAILED], /its Job failed: the request timed out\.$/, /create secret generic cache-auth/],
+    [
+      'failed',
+      [FAILED],
+      /its Job failed: the request timed out\.$/,
+      /create secret generic cache-internal-auth(?=.*password=)(?=.*verification=)(?=.*owner=)/,
+    ],
     ['failed, and runs again', [FAILED, {}], /its Job failed/, /run it again/],
     ['was killed', [exited(137)], /its Job failed: OOMKilled/, /run it again/],
     ['has no image', [NO_IMAGE], /the pod of its Job cannot start.*ErrImagePull/, /`images`/],
@@ -147,9 +152,9 @@ describe('a generated Secret that is missing', () => {
   ])('is explained by a Job that %s', (_, statuses, message, fix) => {
     const pods = statuses.map((status, i) => {
       const metadata = { name: `cache-auth-${i}`, creationTimestamp: String(i) };
-      return { metadata, spec: { serviceAccountName: 'cache-auth' }, status } as Pod;
+      return { metadata, spec: { serviceAccountName: 'cache-internal-auth' }, status } as Pod;
     });
-    const inventory = [{ kind: 'Role', name: 'cache-auth' }];
+    const inventory = [{ kind: 'Role', name: 'cache-internal-auth' }];
     expect(objectFindings('cache', { inventory, found, unreadable: {}, pods })).toMatchObject([
       { message: expect.stringMatching(message), fix: expect.stringMatching(fix) },
     ]);

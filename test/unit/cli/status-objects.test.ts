@@ -37,7 +37,7 @@ const { objects: MANIFEST } = topologyManifest({
 });
 const idOf = ({ kind, metadata }: KubeObject) => `${kind} ${metadata.name}`;
 const MOUNTED = MANIFEST.flatMap((object) => referencesOf(templateOf(object)?.spec));
-const SECRETS = ['cache-auth', 'cache-backup', 'cache-backup-auth'].map((name): KubeObject => {
+const SECRETS = ['cache-auth', 'cache-internal-auth', 'cache-backup', 'cache-backup-auth'].map((name): KubeObject => {
   const keys = MOUNTED.filter((one) => one.kind === 'Secret' && one.name === name).flatMap((one) => one.keys);
   return {
     apiVersion: 'v1',

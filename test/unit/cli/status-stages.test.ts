@@ -3,7 +3,6 @@ import { evaluate } from '../../../src/cli/status/evaluate.js';
 import { objectsOf } from './diff/topologies.js';
 import { observed } from './support/observed.js';
 
-const users = (stage: string) => `auth: { secret: {}, users: [{ name: shop }], defaultUser: ${stage} }`;
 const tls = (stage: string) => `profile: async\ntls: { secret: {}, transition: ${stage} }`;
 
 /** Returns the text of the findings about stages. `why` is the state of the last pod's certificate. */
@@ -19,18 +18,16 @@ function report(topology: string, { updatedReplicas = 3, why = 'in use' } = {}):
 }
 
 test.each([
-  [users('used'), /stage 1 of 3 .* is complete.* To continue, commit `defaultUser: open`/],
-  [users('open'), /stage 2 of 3 .* once every application uses ACL users, commit `users` without `defaultUser`/],
   [tls('accept'), /stage 1 of 4 .* is complete.* To continue, commit `transition: internal`/],
   [tls('internal'), /stage 2 of 4 .* commit `transition: prefer`.* once no application uses TLS, commit .*accept/],
   [tls('prefer'), /stage 3 of 4 .* once every application uses TLS, commit `tls` without `transition`/],
-  [`${users('closed')}\ntls: { secret: {} }`, /^$/],
+  ['tls: { secret: {} }', /^$/],
 ])('status names the complete stage and the next commit for %s', (topology, expected) => {
   expect(report(topology)).toMatch(expected);
 });
 
 test('a stage is not complete while an old pod runs', () => {
-  expect(report(users('used'), { updatedReplicas: 2 })).toMatch(/is in progress: not all pods of cache .* Wait/);
+  expect(report(tls('accept'), { updatedReplicas: 2 })).toMatch(/is in progress: not all pods of cache .* Wait/);
 });
 
 test('a TLS stage is not complete while a Sentinel waits for its restart', () => {

@@ -14,8 +14,15 @@ test('writes a folder for each topology in charts/, with the programs in a separ
   expect(stdout).toBe('dist/one new\ndist/drei new\ndist/two new\n');
   const files = contents(join(cwd, 'dist/one'));
   expect(Object.keys(files)).toEqual(['one.k8s.yaml', 'one.programs.k8s.yaml']);
-  // The file that users review contains no bundled code.
-  expect(Math.max(...(files['one.k8s.yaml'] ?? '').split('\n').map((line) => line.length))).toBeLessThan(500);
+  // The file that users review contains no bundled code. Only ACL rules are long.
+  expect(
+    Math.max(
+      ...(files['one.k8s.yaml'] ?? '')
+        .replace(/^ +user .*$/gm, '')
+        .split('\n')
+        .map((line) => line.length),
+    ),
+  ).toBeLessThan(500);
   for (const text of Object.values(files)) {
     const documents = parseAllDocuments(text, { version: '1.1' });
     expect(documents.every((document) => 'errors' in document && document.errors.length === 0)).toBe(true);

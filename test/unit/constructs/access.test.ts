@@ -35,7 +35,7 @@ describe('a topology without the access prop', () => {
     const { all, cache } = synth();
     expect(all('Deployment')).toEqual([]);
     expect(cache.masterAddress ?? cache.readAddress ?? cache.proxies).toBeUndefined();
-    expect(all('NetworkPolicy')).toHaveLength(1);
+    expect(all('NetworkPolicy').map(({ metadata }) => metadata.name)).toEqual(['cache-servers', 'cache-internal-auth']);
     expect(JSON.stringify(all('NetworkPolicy'))).not.toContain('proxy');
   });
 

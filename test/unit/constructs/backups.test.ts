@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import type { BackupOptions } from '../../../src/constructs/topology/props/backup.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
-import { type PlainObject, synth } from './synth.js';
+import { isForInternalSecret, type PlainObject, synth } from './synth.js';
 
 function backedUp(backup: Partial<BackupOptions> = {}, props: RedisSentinelProps = {}) {
   const manifest = synth({ ...props, backup: { schedule: '0 3 * * *', to: 's3:bucket', continuous: true, ...backup } });
@@ -64,7 +64,8 @@ test('egress can be narrowed, and a volume needs none', () => {
 
 test('an existing Secret replaces the Job that generates the password of the backup user', () => {
   const { all, templates } = backedUp({ passwordSecret: 'mine' });
-  expect([all('Job'), all('Role'), secretsOf(templates().backup)]).toEqual([[], [], ['mine', 'cache-backup']]);
+  const generators = [...all('Job'), ...all('Role')].filter((object) => !isForInternalSecret(object));
+  expect([generators, secretsOf(templates().backup)]).toEqual([[], ['mine', 'cache-backup']]);
 });
 
 test('the CronJobs that the restore command needs always exist, and do not run by themselves', () => {
@@ -84,10 +85,4 @@ test('no Job counts an evicted pod as a failure', () => {
     // The API server rejects the policy with any other restartPolicy.
     expect(spec.template.spec.restartPolicy).toBe('Never');
   }
-});
-
-test('the verification logs in as the default user if the backup user is the only other one', () => {
-  const jobs = synth({ backup: { schedule: '0 3 * * *', to: 's3:bucket/redis' }, verification: true }).all('Job');
-  const { spec } = jobs.find(({ metadata }) => metadata.name.includes('verify')) as PlainObject;
-  expect(spec.template.spec.containers[0].env.map(({ name }: PlainObject) => name)).not.toContain('USER_NAME');
 });

@@ -4,8 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { Auth, Profile, type RedisSentinelProps, Tls } from '../../../src/index.js';
 import type { EngineContainer } from '../../../src/programs/agent/engine/container.js';
 import { Engines } from '../../../src/programs/agent/loop/engines.js';
-import { Passwords } from '../../../src/programs/agent/secrets/passwords.js';
+import { Accounts, listedUsers } from '../../../src/programs/agent/secrets/accounts.js';
 import type { TlsStore } from '../../../src/programs/agent/secrets/tls-store.js';
+import { UserPasswords } from '../../../src/programs/agent/secrets/user-passwords.js';
 import { testContext } from '../../support/agent/test-context.js';
 import { type PlainObject, synth } from './synth.js';
 import { TOPOLOGIES } from './topologies.js';
@@ -20,20 +21,19 @@ async function written(props: RedisSentinelProps, change = (template: string) =>
   const containers = all('StatefulSet')[0].spec.template.spec.initContainers;
   const variables = containers
     .find(({ name }: PlainObject) => name === 'agent')
-    .env.filter(({ name }: PlainObject) => /PASSWORD_FILE|USER|TLS|PLAIN|MASTER_NAME|GATEWAY_PORT/.test(name))
+    .env.filter(({ name }: PlainObject) => /TLS|PLAIN|MASTER_NAME|GATEWAY_PORT/.test(name))
     .map(({ name, value }: PlainObject) => [name, value]);
   const context = testContext(SERVERS, Object.fromEntries(variables), { password: PASSWORD });
-  const { configDir, runDir, dataDir, tls, passwordFile, sentinelPassword } = context.settings;
+  const { configDir, runDir, dataDir, tls } = context.settings;
   for (const [file, text] of Object.entries<string>(config.data)) writeFileSync(join(configDir, file), change(text));
   mkdirSync(join(dataDir, 'sentinel'));
 
-  const passwords = passwordFile === undefined ? Passwords.none() : context.passwords;
-  const separate = sentinelPassword === 'none' ? Passwords.none() : context.passwords;
-  const sentinelPasswords = sentinelPassword === 'same' ? passwords : separate;
+  const userPasswords = new UserPasswords(runDir, listedUsers(context.settings));
+  const accounts = new Accounts(context.settings, context.passwords, userPasswords);
   const tlsStore = tls && ({ config: tls } as TlsStore);
   const container = { waitingRun: { token: 'a', version: 'v=8.2.0' }, order() {} } as unknown as EngineContainer;
   const engines = new Engines(
-    { ...context, passwords, sentinelPasswords, tlsStore },
+    { ...context, accounts, tlsStore },
     container,
     container,
     async () => [],
@@ -53,12 +53,12 @@ describe('the manifest', () => {
   test('shows the role, the passwords and the quorum', () => {
     const { data } = synth({ servers: 5, quorum: 4, masterName: 'primary' }).config;
     expect(data['redis.conf']).toMatch(/^requirepass <.*^masterauth <.*^replicaof </ms);
-    expect(data['sentinel.conf']).toMatch(/^sentinel monitor primary \S+ \S+ 4$.*^requirepass </ms);
+    expect(data['sentinel.conf']).toMatch(/^sentinel monitor primary \S+ \S+ 4$.*^<acl-users>$/ms);
   });
 
-  test('shows no password directive if there is no password', () => {
+  test('shows no requirepass if there is no password', () => {
     const { data } = synth({ auth: Auth.none() }).config;
-    expect(data['redis.conf'] + data['sentinel.conf']).not.toMatch(/^(requirepass|masterauth|sentinel \w+-pass)/m);
+    expect(data['redis.conf'] + data['sentinel.conf']).not.toMatch(/^requirepass/m);
   });
 
   test('cannot copy the password into another directive', () => {
@@ -100,6 +100,12 @@ describe('the agent', () => {
       }
     },
   );
+
+  test("writes only the hash of the applications' password to sentinel.conf, which is on the volume", async () => {
+    const config = (await written({}))['sentinel.conf'];
+    expect(config).not.toContain(PASSWORD);
+    expect(config).toMatch(/^user default on #\w{64} /m);
+  });
 
   test('inserts a password literally', async () => {
     expect((await written({}))['redis.conf']).toContain(`\nrequirepass "${PASSWORD}"\n`);

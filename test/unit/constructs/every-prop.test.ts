@@ -191,19 +191,14 @@ describe('a topology that sets every prop', () => {
     }
   });
 
-  test("mounts the Sentinels' own Secret in the agent and the verification Job", () => {
+  test("mounts the Sentinels' own Secret in the agent, but not in the verification Job", () => {
     expect(agent.volumeMounts).toContainEqual({
       name: 'sentinel-auth',
       mountPath: '/etc/redis-sentinel/sentinel-auth',
       readOnly: true,
     });
     const [verify] = synth({ ...EVERY_PROP, verification: true }).one('Job').spec.template.spec.containers;
-    expect(verify.volumeMounts.map(({ name }: PlainObject) => name)).toEqual([
-      'program',
-      'password',
-      'sentinel-password',
-      'tls',
-    ]);
+    expect(verify.volumeMounts.map(({ name }: PlainObject) => name)).toEqual(['program', 'password', 'tls']);
   });
 
   test('has alerts that link to the runbooks, and a dashboard in the given folder', () => {

@@ -61,8 +61,8 @@ describe('synthesis refuses', () => {
     ['the order of initContainers', (spec) => spec.initContainers.reverse()],
     ['was moved before NAMESPACE', (spec) => spec.initContainers[0].env.reverse()],
   ])('a podTemplate that changes its argument: %s', (message, change) => {
-    const podTemplate = (spec: object) => {
-      change(spec);
+    const podTemplate = (spec: object, component: string) => {
+      if (component === 'server') change(spec);
       return spec;
     };
     expect(() => synth({ podTemplate })).toThrow(message);

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { OWNER_KEY } from '../../../src/contract/names.js';
 import type { RedisSentinel } from '../../../src/index.js';
 import { appliedAnnotationBytes, MAX_ANNOTATION_BYTES } from '../../support/annotation-size.js';
 import { type PlainObject, synth } from './synth.js';
@@ -162,8 +163,11 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
       expect(spec.automountServiceAccountToken).toBe(isMaker);
       expect(spec.enableServiceLinks).toBe(false);
     }
-    for (const { rules } of all('Role')) {
-      expect(rules).toEqual([{ apiGroups: [''], resources: ['secrets'], verbs: ['create'] }]);
+    for (const { rules, metadata } of all('Role')) {
+      expect(rules).toEqual([
+        { apiGroups: [''], resources: ['secrets'], verbs: ['create'] },
+        { apiGroups: [''], resources: ['secrets'], resourceNames: [metadata.name], verbs: ['get', 'patch'] },
+      ]);
     }
   });
 
@@ -175,19 +179,22 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     for (const object of objects.filter(({ kind }) => kind !== 'Secret')) {
       expect(JSON.stringify(object)).not.toContain(PASSWORD);
     }
-    const { servers, sentinels } = manifest.cache.mounts.secrets;
+    const { internal, servers, sentinels } = manifest.cache.mounts.secrets;
     for (const { spec } of all('StatefulSet')) {
       const secrets = spec.template.spec.volumes
         .filter(({ name }: PlainObject) => name !== 'tls')
         .flatMap(({ secret }: PlainObject) => secret ?? []);
       const keys = [servers, sentinels].filter((key, i, keys) => key && (i === 0 || key.name !== keys[0]?.name));
       expect(secrets).toEqual(
-        keys.map((key) => ({
+        [internal, ...keys].map((key) => ({
           secretName: key?.name,
           // With an optional Secret, the pod starts and its agent can report that the password is missing.
           optional: key?.optional,
           defaultMode: props.pod?.securityContext === 'none' ? 0o444 : 0o440,
-          items: [{ key: key?.key, path: 'password' }],
+          items: [
+            { key: key?.key, path: 'password' },
+            ...(key?.isGenerated ? [{ key: OWNER_KEY, path: '.owner' }] : []),
+          ],
         })),
       );
     }
@@ -224,7 +231,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     );
     expect(Object.keys(agent.data)).toEqual(['agent.cjs', 'agent.cjs.part1']);
     for (const { name, text } of SCRIPTS) expect(data[name], name).toBe(text);
-    const ofUsers = props.auth?.users || props.backup ? ['sentinel-users.acl', 'users.acl'] : [];
+    const ofUsers = ['sentinel-users.acl', 'users.acl'];
     const always = ['launch.sh', 'redis.conf', 'sentinel.conf', 'switchover.sh'];
     expect(Object.keys(data).sort()).toEqual(
       [...always, ...ofUsers, ...(props.backup ? ['restore-test.conf'] : [])].sort(),

@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
-import { Auth, Network, Profile, type RedisSentinelProps, SentinelAuth, Sentinels } from '../../../src/index.js';
+import { Auth, Network, Profile, type RedisSentinelProps, Sentinels } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
 const EXPORTER: RedisSentinelProps = { metrics: { exporter: true } };
@@ -37,7 +37,7 @@ describe('an exporter', () => {
       name: 'exporter',
       emptyDir: { medium: 'Memory', sizeLimit: '1Mi' },
     });
-    expect(exporter.env).toEqual([]);
+    expect(exporter.env).toEqual([{ name: 'REDIS_EXPORTER_EXCLUDE_COMMANDLOG_METRICS', value: 'true' }]);
     expect(exporter.command).toContain(FILE);
     expect(environmentOf(pod.initContainers[0])).toMatchObject({
       EXPORTER_PASSWORDS: '/run/redis-sentinel-exporter/passwords.json',
@@ -50,21 +50,16 @@ describe('an exporter', () => {
       '/redis_exporter',
       '-redis.addr=redis://127.0.0.1:6380',
       FILE,
+      '-redis.user=exporter',
+      '-config-command=-',
       '-web.listen-address=:9121',
       '-connection-timeout=5s',
       '-disable-exporting-key-values',
     ]);
   });
 
-  test.each<[string, RedisSentinelProps, boolean]>([
-    ['nothing requires a password', { auth: Auth.none() }, false],
-    ['only the servers require a password', { auth: Auth.fromSecret('a', { sentinels: SentinelAuth.none() }) }, true],
-    ['the Sentinels have their own password', { auth: withSentinels() }, true],
-  ])('has a password file only when needed, if %s: %#', (_, props, hasFile) => {
-    const pod = podOf({ ...props, ...EXPORTER });
-    expect(exporterOf(pod).command.includes(FILE)).toBe(hasFile);
-    expect(named(pod.volumes, 'exporter') !== undefined).toBe(hasFile);
-    expect('EXPORTER_PASSWORDS' in environmentOf(pod.initContainers[0])).toBe(hasFile);
+  test('disables the scrape endpoint without a password, because a scrape could then list the keys', () => {
+    expect(exporterOf(podOf({ ...EXPORTER, auth: Auth.none() })).command).toContain('-disable-scrape-endpoint');
   });
 
   test('disables the scrape endpoint if Sentinel metrics are off', () => {
@@ -81,13 +76,6 @@ describe('an exporter', () => {
     expect(exporterOf(podOf({ ...props, metrics: { exporter: { sentinels: false } } }, 'cache-sentinel'))).toBe(
       undefined,
     );
-  });
-
-  test('of Sentinels without a password gets no password file, even if the servers have one', () => {
-    const auth = Auth.fromSecret('a', { sentinels: SentinelAuth.none() });
-    const props = { ...EXPORTER, auth, profile: Profile.ASYNC, sentinels: SEPARATE };
-    expect(exporterOf(podOf(props, 'cache-sentinel')).command).not.toContain(FILE);
-    expect(exporterOf(podOf(props)).command).toContain(FILE);
   });
 
   test('is not created by default', () => {
@@ -224,7 +212,3 @@ test('no monitor is created by default', () => {
   const { objects } = synth();
   expect(objects.filter(({ kind }) => kind.endsWith('Monitor'))).toEqual([]);
 });
-
-function withSentinels(): Auth {
-  return Auth.fromSecret('a', { sentinels: SentinelAuth.fromSecret('b') });
-}

@@ -21,6 +21,10 @@ test.each([
 });
 
 describe('the names of objects', () => {
+  const INTERNAL = ['ServiceAccount', 'Role', 'RoleBinding']
+    .map((kind) => `${kind} cache-internal-auth`)
+    .concat('ConfigMap cache-internal-auth-<hash>', 'Job cache-internal-auth-<hash>');
+
   // These names must not change. A renamed StatefulSet orphans its volumes, and a renamed Service gets a new address.
   test('are stable with Sentinels in the server pods', () => {
     expect(identities(synth())).toEqual([
@@ -28,6 +32,7 @@ describe('the names of objects', () => {
       'ConfigMap cache-config-<hash>',
       'ConfigMap cache-agent-<hash>',
       'ConfigMap cache-gateway-<hash>',
+      ...INTERNAL,
       'Service cache-0',
       'Service cache-1',
       'Service cache-2',
@@ -37,6 +42,7 @@ describe('the names of objects', () => {
       'StatefulSet cache',
       'PodDisruptionBudget cache-servers',
       'NetworkPolicy cache-servers',
+      'NetworkPolicy cache-internal-auth',
     ]);
   });
 
@@ -51,6 +57,7 @@ describe('the names of objects', () => {
       'RoleBinding cache-auth',
       'ConfigMap cache-auth-<hash>',
       'Job cache-auth-<hash>',
+      ...INTERNAL,
       'Service cache-0',
       'Service cache-1',
       'Service cache-2',
@@ -66,7 +73,7 @@ describe('the names of objects', () => {
       'StatefulSet cache-sentinel',
       'PodDisruptionBudget cache-sentinel',
       'NetworkPolicy cache-servers',
-      'NetworkPolicy cache-auth',
+      'NetworkPolicy cache-internal-auth',
     ]);
   });
 
@@ -94,7 +101,7 @@ describe('the names of objects', () => {
     const { spec } = synth().one('StatefulSet');
     const names = (list: PlainObject[]) => list.map(({ name }) => name);
     expect(spec.volumeClaimTemplates.map((claim: PlainObject) => claim.metadata.name)).toEqual(['data']);
-    expect(names(spec.template.spec.volumes)).toEqual(['config', 'auth', 'run']);
+    expect(names(spec.template.spec.volumes)).toEqual(['config', 'internal-auth', 'auth', 'users', 'kept', 'run']);
     expect(names(spec.template.spec.initContainers)).toEqual(['agent', 'gateway', 'sentinel']);
     expect(names(spec.template.spec.containers)).toEqual(['redis']);
   });
@@ -380,7 +387,7 @@ describe('the NetworkPolicies of Jobs', () => {
   });
 
   test('allow the Job that generates the Secret no ingress, and egress to an API server on any port', () => {
-    const { spec } = synth({ auth: Auth.generated() }).one('NetworkPolicy', 'cache-auth');
+    const { spec } = synth({ auth: Auth.generated() }).one('NetworkPolicy', 'cache-internal-auth');
     expect(spec).toMatchObject({ policyTypes: ['Ingress', 'Egress'] });
     expect(spec).not.toHaveProperty('ingress');
     expect(spec.egress).toEqual([{}]);
@@ -399,7 +406,7 @@ describe('escape hatches', () => {
         return { ...spec, containers: [...spec.containers, { name: 'further', image: 'x' }] };
       },
     });
-    expect(components).toEqual(['server', 'sentinel', 'verification']);
+    expect(components).toEqual(['secret', 'server', 'sentinel', 'verification']);
     for (const kind of ['StatefulSet', 'Job']) {
       const { containers } = one(kind, kind === 'Job' ? undefined : 'cache').spec.template.spec;
       expect(containers.at(-1).name).toBe('further');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { BRIDGE_PORT } from '../../../src/contract/ports.js';
-import { Auth, ExternalRedis, Persistence, type RedisSentinelProps, Tls } from '../../../src/index.js';
+import { ExternalRedis, Persistence, type RedisSentinelProps, Tls } from '../../../src/index.js';
 import { readSettings } from '../../../src/programs/bridge/settings.js';
 import { type PlainObject, synth } from './synth.js';
 
@@ -11,7 +11,6 @@ test.each<[string, RedisSentinelProps, RegExp]>([
   ['migrateFrom', { migrateFrom: ExternalRedis.server('old') }, /must not be combined with 'migrateFrom'/],
   ['restore', { restore: { from: 's3:bucket/cache' } }, /must not be combined with 'restore'/],
   ['no volumes', { persistence: Persistence.none() }, /'standbyOf' needs volumes/],
-  ['no password', { auth: Auth.none(), allowInsecureAuth: true }, /'standbyOf' needs a password/],
 ])('standbyOf with %s is refused', (_, props, message) => {
   expect(() => synth({ standbyOf, ...props })).toThrow(message);
 });
@@ -40,4 +39,11 @@ test('standbyOf: none only adds a variable for the agents', () => {
   const [{ env }] = objects.one('StatefulSet', 'cache').spec.template.spec.initContainers;
   expect(env).toContainEqual({ name: 'STANDBY', value: 'no' });
   expect(objects.all('Deployment')).toEqual([]);
+});
+
+test('a site does not generate the internal Secret, because the other site needs the same password', () => {
+  const { all, one } = synth({ standbyOf });
+  expect(all('Job')).toEqual([]);
+  const mounted = one('Deployment', 'cache-bridge').spec.template.spec.volumes;
+  expect(JSON.stringify(mounted).match(/cache-[a-z-]*auth/g)).toEqual(['cache-internal-auth', 'cache-internal-auth']);
 });

@@ -14,7 +14,7 @@ export interface Synthesized {
   all(kind: string): PlainObject[];
   /** The ConfigMap that contains redis.conf. */
   readonly config: PlainObject;
-  /** Returns the only object with this kind and name, or throws. */
+  /** Returns the only object with this kind and name, or throws. Without a name, it ignores `isForInternalSecret`. */
   one(kind: string, name?: string): PlainObject;
 }
 
@@ -27,6 +27,11 @@ export function synth(props: RedisSentinelProps = {}, more: (cache: RedisSentine
   return inspect(cache, chart.toJson());
 }
 
+/** Whether an object is one of those that generate the internal Secret, which almost every topology has. */
+export function isForInternalSecret({ metadata }: PlainObject): boolean {
+  return metadata.name.includes('-internal-auth');
+}
+
 function inspect(cache: RedisSentinel, objects: PlainObject[]): Synthesized {
   const all = (kind: string) => objects.filter((object) => object.kind === kind);
   return {
@@ -35,7 +40,9 @@ function inspect(cache: RedisSentinel, objects: PlainObject[]): Synthesized {
     all,
     config: objects.find(({ data = {} }) => 'redis.conf' in data),
     one(kind, name) {
-      const found = all(kind).filter((object) => name === undefined || object.metadata.name === name);
+      const found = all(kind).filter((object) =>
+        name === undefined ? !isForInternalSecret(object) : object.metadata.name === name,
+      );
       if (found.length === 1) return found[0];
       const names = objects.map((object) => `${object.kind} ${object.metadata.name}`).join(', ');
       throw new Error(`${found.length} objects are ${kind} ${name ?? ''}; there are ${names}`);

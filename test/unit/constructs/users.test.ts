@@ -2,7 +2,7 @@ import { App, Chart } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-27';
 import { describe, expect, it } from 'vitest';
 import { clientVariables } from '../../../src/constructs/access/client-facts.js';
-import { Auth, Drill, Engine, RedisSentinel, type RedisSentinelProps } from '../../../src/index.js';
+import { Auth, Engine, RedisSentinel, type RedisSentinelProps } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
 const USERS = [
@@ -24,8 +24,9 @@ describe('ACL permissions', () => {
   it('start from -@all and contain no passwords', () => {
     const { config } = withUsers({ verification: true });
     for (const file of ['users.acl', 'sentinel-users.acl'] as const) {
-      const { default: ofDefault, ...others } = rights(config, file);
+      const { default: ofDefault, 'cli:admin': ofAdmin, ...others } = rights(config, file);
       expect(ofDefault).toEqual(['off', 'resetpass', '~*', '&*', '+@all']);
+      expect(ofAdmin).toEqual(['~*', '&*', '+@all']);
       for (const granted of Object.values(others)) {
         expect(granted).toContain('-@all');
         for (const rule of granted) expect(rule).toMatch(/^([~&]|%[RW]+~|\(?[-+])/);
@@ -51,17 +52,9 @@ describe('ACL permissions', () => {
     expect(odd).toEqual(['%R~a:*', '~b', '-@all', '+get', '+config|get', ...unconfined]);
   });
 
-  it('of the verification user cover only its drill', () => {
-    const of = (drill?: Drill) => {
-      const { config } = withUsers({ verification: { drill } });
-      const both = [rights(config, 'users.acl'), rights(config, 'sentinel-users.acl')];
-      const granted = both.flatMap(({ verification = [] }) => verification);
-      return ['+mget', '+replicaof', '+client|pause', '+sentinel|failover'].filter((rule) => granted.includes(rule));
-    };
-    expect(of()).toEqual([]);
-    expect(of(Drill.observe())).toEqual(['+mget']);
-    expect(of(Drill.switchover())).toEqual(['+mget']);
-    expect(rights(withUsers().config, 'users.acl')).not.toHaveProperty('verification');
+  it('do not depend on the verification Job, so that `cdkrs verify` works without one', () => {
+    expect(withUsers().config).toEqual(withUsers({ verification: { compareKeys: 10 } }).config);
+    expect(rights(synth().config, 'users.acl')).toHaveProperty('verification');
   });
 
   it('of the Sentinel user depend on the engine', () => {
@@ -73,14 +66,14 @@ describe('ACL permissions', () => {
   it('keep the default user enabled if defaultUser is open or used', () => {
     for (const defaultUser of ['open', 'used'] as const) {
       const { config } = withUsers({ auth: Auth.fromSecret(undefined, { users: USERS, defaultUser }) });
-      expect(rights(config, 'users.acl').default).toEqual(['~*', '&*', '+@all']);
+      expect(rights(config, 'users.acl').default).toEqual(rights(synth().config, 'users.acl').default);
     }
   });
 });
 
 describe('passwords of users', () => {
   it('are mounted only in the agent, and the verification Job gets only its own', () => {
-    const { one, all } = withUsers({ verification: true });
+    const { one } = withUsers({ verification: true });
     const { spec } = one('StatefulSet', 'cache').spec.template;
     const users = spec.volumes.find(({ name }: PlainObject) => name === 'users');
     expect(users.projected).toEqual({
@@ -90,31 +83,38 @@ describe('passwords of users', () => {
           secret: {
             name: 'cache-auth',
             optional: true,
-            items: [
-              { key: 'shop', path: 'shop' },
-              { key: 'verification', path: 'verification' },
-            ],
+            items: [{ key: 'shop', path: 'shop' }],
           },
         },
         { secret: { name: 'report-redis', optional: true, items: [{ key: 'password', path: 'report' }] } },
+        {
+          secret: {
+            name: 'cache-internal-auth',
+            optional: true,
+            items: [{ key: 'verification', path: 'verification' }],
+          },
+        },
       ],
     });
     const withMount = (volume: string) =>
       [...spec.initContainers, ...spec.containers]
         .filter(({ volumeMounts = [] }: PlainObject) => volumeMounts.some(({ name }: PlainObject) => name === volume))
         .map(({ name }: PlainObject) => name);
-    for (const volume of ['auth', 'users', 'kept']) expect(withMount(volume)).toEqual(['agent']);
+    for (const volume of ['internal-auth', 'auth', 'users', 'kept']) expect(withMount(volume)).toEqual(['agent']);
     expect(withMount('exporter')).toEqual(['agent', 'exporter']);
-    const [job] = all('Job');
+    const job = one('Job');
     const [secret] = job.spec.template.spec.volumes.flatMap(({ secret }: PlainObject) => secret ?? []);
-    expect(secret).toMatchObject({ secretName: 'cache-auth', items: [{ key: 'verification', path: 'password' }] });
+    expect(secret).toMatchObject({
+      secretName: 'cache-internal-auth',
+      items: [{ key: 'verification', path: 'password' }],
+    });
   });
 
   it('are generated separately by the Job', () => {
     const { all } = withUsers({ auth: Auth.generated({ users: USERS }), verification: true });
     const job = all('Job').find(({ metadata }) => metadata.name.startsWith('cache-auth-'));
     const env = job.spec.template.spec.containers[0].env;
-    expect(env.find(({ name }: PlainObject) => name === 'SECRET_KEY').value).toBe('password shop verification');
+    expect(env.find(({ name }: PlainObject) => name === 'SECRET_KEY').value).toBe('password shop');
   });
 
   it('come from one ExternalSecret entry, with a property for each user', () => {
@@ -186,4 +186,18 @@ describe('an application', () => {
       REDIS_PASSWORD_SECRET_KEY: 'shop',
     });
   });
+});
+
+it.each<RedisSentinelProps>([
+  { internalSecret: 'cache-auth' },
+  { auth: Auth.fromSecret('cache-internal-auth') },
+  { internalSecret: 'report-redis', auth: Auth.generated({ users: USERS }) },
+])('an application cannot be given the internal Secret: %#', (props) => {
+  expect(() => synth(props)).toThrow(/must not hold both the internal password and an application's/);
+});
+
+it('no Job creates a Secret if the internal Secret is provided', () => {
+  const { all, one } = synth({ internalSecret: 'mine' });
+  expect([all('Job'), all('Role')]).toEqual([[], []]);
+  expect(one('StatefulSet').spec.template.spec.volumes[1].secret).toMatchObject({ secretName: 'mine', optional: true });
 });

@@ -18,7 +18,7 @@ import { type PlainObject, synth } from './synth.js';
 test("the example wrapper applies the company's rules to every pod", () => {
   const objects: PlainObject[] = company(new App()).toJson();
   const workloads = objects.filter(({ kind }) => kind === 'StatefulSet' || kind === 'Job');
-  expect(workloads).toHaveLength(3);
+  expect(workloads).toHaveLength(4);
   for (const { metadata, spec } of workloads.map((workload) => workload.spec.template)) {
     expect(metadata.labels['example.com/team']).toBe('shop');
     expect(spec.tolerations).toMatchObject([{ key: 'dedicated' }]);

@@ -422,12 +422,6 @@ export const WRONG: readonly Wrong[] = [
       "1:7: 'auth' must not be 'none' while 'network' is 'open'. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. Otherwise, any client that reaches the servers could read and delete all data.",
   },
   {
-    topology: `auth: { secret: {}, sentinels: none }\nnetwork: none`,
-    by: 'rules',
-    message:
-      "1:32: 'auth.sentinels' must not be 'none' while 'network' is 'none'. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. Otherwise, any client that reaches a Sentinel could change the master.",
-  },
-  {
     topology: 'auth: { secret: {}, sentinels: { secret: {} } }',
     by: 'keys',
     message: "1:42: 'auth.sentinels.secret.name' is required. Add it, as in secret: { name: sentinel-auth }",

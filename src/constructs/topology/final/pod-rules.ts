@@ -26,7 +26,8 @@ const VARIABLE_PROPS: readonly (readonly [variable: RegExp, prop: string])[] = [
   [/^RECEIVE$/, 'migrateFrom'],
   [/^RESTORE$/, 'restore'],
   [/^STANDBY$/, 'standbyOf'],
-  [/^((SENTINEL_)?PASSWORD_FILE|USERS_DIR|DEFAULT_USER)$/, 'auth'],
+  [/^((SENTINEL_)?PASSWORD_FILE|USERS_DIR)$/, 'auth'],
+  [/^INTERNAL_PASSWORD_FILE$/, 'internalSecret'],
   [/^TLS_(DIR|CLIENTS|TRANSITION)$/, 'tls'],
 ];
 

@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import type { Construct } from 'constructs';
 import { clientLabels, type Names, objectNames } from '../../../contract/names.js';
 import { SENTINEL_PORT } from '../../../contract/ports.js';
-import { BACKUP_USER } from '../../../redis/internal-users.js';
+import { BACKUP_USER, VERIFICATION_USER } from '../../../redis/internal-users.js';
 import type { ProxyRole } from '../../access/haproxy.js';
 import { redisTemplate, sentinelTemplate } from '../../agent/config-templates.js';
 import { GeneratedSecret } from '../../auth/generated-secret.js';
@@ -22,7 +22,7 @@ import { SentinelConfig } from '../../sentinel/sentinel-config.js';
 import { RedisConfig } from '../../server/redis-config.js';
 import { addCertificate, tlsSecretOf } from '../../tls/tls.js';
 import { sentinelUsers, serverUsers } from '../acl.js';
-import { aclPropsOf, agentFacts, hasBackupUser, hasGateway, sentinelPods, serverPods } from '../members.js';
+import { aclPropsOf, agentFacts, generatesInternalSecret, hasGateway, sentinelPods, serverPods } from '../members.js';
 import type { TopologySettings } from '../settings.js';
 
 /** The input of every function that adds a part of a topology. */
@@ -92,7 +92,7 @@ export function addMounts(context: TopologyContext): Mounts {
   const { scope, settings, part } = context;
   const { auth, tls, resources } = settings;
   const configMapNames = addConfig(context);
-  const listed = listedUsers(settings.name, auth, settings.verification !== undefined);
+  const listed = listedUsers(settings.name, auth);
   const jobImage = auth.source.kind === 'generated' ? auth.source.image : undefined;
   const { secrets } = new Password(scope, 'Password', {
     ...part,
@@ -102,11 +102,13 @@ export function addMounts(context: TopologyContext): Mounts {
     resources: resources.jobs,
   });
   const users = Object.fromEntries(listed.map(({ name, secret }) => [name, secret]));
-  if (hasBackupUser(settings)) users[BACKUP_USER] = addBackupPassword(context);
+  const internal = addInternalSecret(context);
+  users[VERIFICATION_USER] = { name: internal.name, key: VERIFICATION_USER };
+  if (settings.backup) users[BACKUP_USER] = addBackupPassword(context);
   if (tls) addCertificate(scope, { ...part, tls, dnsNames: tlsNames(settings), ipAddresses: tlsAddresses(settings) });
   return {
     configMapNames,
-    secrets: { ...secrets, ...(Object.keys(users).length > 0 && { users }) },
+    secrets: { ...secrets, internal, users },
     tlsSecret: tls && tlsSecretOf(settings.name, tls),
   };
 }
@@ -127,7 +129,8 @@ function addConfig({ scope, settings, names, part }: TopologyContext): Mounts['c
     'redis.conf': redisTemplate(facts, serverSettings),
     'sentinel.conf': sentinelTemplate(facts, new SentinelConfig({ ...settings, memoryLimit }).render()),
     ...(settings.backup && { [TEST_SERVER_CONFIG]: serverSettings }),
-    ...(acl && { 'users.acl': serverUsers(acl), 'sentinel-users.acl': sentinelUsers(acl) }),
+    'users.acl': serverUsers(acl),
+    'sentinel-users.acl': sentinelUsers(acl),
     ...scriptsFor(part, AGENT_SCRIPTS),
   };
   const config = names.config(contentHash(data));
@@ -184,9 +187,24 @@ function tlsAddresses({ metrics, access: { external } }: TopologySettings): stri
   return addresses.length > 0 ? addresses : undefined;
 }
 
+/** Returns the Secret key with the internal password, and adds the Job that generates it if there is one. */
+function addInternalSecret({ scope, settings, names, part }: TopologyContext): SecretKey {
+  const secret = { name: settings.internalSecret ?? names.internalSecret, key: 'password' };
+  if (!generatesInternalSecret(settings)) return { ...secret, optional: true };
+  new GeneratedSecret(scope, 'InternalPassword', {
+    ...part,
+    secretName: secret.name,
+    secretKey: secret.key,
+    additionalKeys: [VERIFICATION_USER],
+    image: settings.images.node,
+    resources: settings.resources.jobs,
+  });
+  return { ...secret, optional: false, isGenerated: true };
+}
+
 /**
  * Returns the Secret with the password of the ACL user `backup`. Also adds a Job that generates the Secret, unless
- * `backup.passwordSecret` is set. The password is independent of the topology's password, so that the pods that take
+ * `backup.passwordSecret` is set. The password is independent of the internal password, so that the pods that take
  * backups hold no password that allows writes.
  */
 function addBackupPassword({ scope, settings, names, part }: TopologyContext): SecretKey {

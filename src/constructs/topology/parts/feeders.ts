@@ -14,7 +14,6 @@ import type { Listener } from '../../network/topology-network-policy.js';
 import { bytes } from '../../schema/quantities.js';
 import { dataMemory } from '../../server/memory-budget.js';
 import { sentinelPortOf, serverPortOf } from '../../server/profile.js';
-import { usesAclUsers } from '../members.js';
 import { connectionProps, type Mounts, sentinelAddresses, serverHosts, type TopologyContext } from './context.js';
 import { addPolicy } from './network-policies.js';
 
@@ -66,9 +65,9 @@ export function addBridge(context: TopologyContext, mounts: Mounts): void {
     ],
     reaches: ['anything'],
   });
-  const { server, password = mounts.secrets.servers, tls, service = {} } = standbyOf;
+  const { server, password = mounts.secrets.internal, tls, service = {} } = standbyOf;
   const external = ExternalRedis.server(server, {
-    password: password && { secret: password.name, key: password.key },
+    password: { secret: password.name, key: password.key },
     tls: tls && { secret: tls.name, keys: tls.keys },
   });
   const name = context.names.bridge;
@@ -133,10 +132,8 @@ function feederProps(context: TopologyContext, mounts: Mounts, external: Externa
  * pauses them, so it bypasses the gateway.
  */
 function topologySide(context: TopologyContext, mounts: Mounts) {
-  const user = usesAclUsers(context.settings) ? ('mover' as const) : undefined;
   return {
     ...connectionProps(context, mounts),
-    user,
     sentinelAddresses: sentinelAddresses(context.settings, sentinelPortOf(context.settings)),
     servers: serverHosts(context.settings),
     serverPort: serverPortOf(context.settings),

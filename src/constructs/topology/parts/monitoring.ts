@@ -86,7 +86,6 @@ function monitoredTopologyOf(settings: TopologySettings): MonitoredTopology {
     appendOnly: storage !== undefined && fsync !== 'none',
     snapshots: storage !== undefined && save.length > 0,
     keepsKeys: !settings.maxmemoryPolicy.startsWith('allkeys'),
-    hasUsers: settings.auth.users !== undefined,
     backlog: memoryBudget(bytes(settings.memory), settings).backlog,
     exporter: metrics.exporter !== undefined,
     tls: settings.tls !== undefined,

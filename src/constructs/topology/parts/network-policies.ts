@@ -7,7 +7,7 @@ import {
   TopologyNetworkPolicy,
   type TopologyNetworkPolicyProps,
 } from '../../network/topology-network-policy.js';
-import { hasBackupUser, hasFeeders } from '../members.js';
+import { generatesInternalSecret, hasFeeders } from '../members.js';
 import type { TopologyContext } from './context.js';
 
 const MEMBER_LISTENERS: readonly Listener[] = [...ENGINE_LISTENERS, ...AGENT_LISTENERS];
@@ -62,8 +62,9 @@ export function addCorePolicies(context: TopologyContext): TopologyNetworkPolicy
       reaches: [{ membersAs: 'proxies' }, 'dns'],
     });
   }
-  if (settings.auth.source.kind === 'generated' || (hasBackupUser(settings) && !settings.backup?.passwordSecret)) {
-    addPolicy(context, 'SecretPolicy', { name: names.secret, components: ['secret'], reaches: ['anything'] });
+  const { auth, backup } = settings;
+  if (generatesInternalSecret(settings) || auth.source.kind === 'generated' || (backup && !backup.passwordSecret)) {
+    addPolicy(context, 'SecretPolicy', { name: names.internalSecret, components: ['secret'], reaches: ['anything'] });
   }
   return memberPolicy;
 }

@@ -10,13 +10,13 @@ import {
   serverServicePorts,
 } from '../../access/services.js';
 import { agentContainer, engineContainer } from '../../agent/containers.js';
-import type { AuthFacts, PodProcesses } from '../../agent/environment.js';
+import type { PodProcesses } from '../../agent/environment.js';
 import { gatewayContainers } from '../../gateway/gateway-container.js';
 import { addServiceAccount, metadata } from '../../kube/objects.js';
 import { PodSet } from '../../kube/pod-set.js';
 import { type ExporterProps, exporterParts } from '../../metrics/exporter-container.js';
 import { serverPortOf } from '../../server/profile.js';
-import { agentFacts, mayReceive, sentinelPods, serverPods, usesAclUsers } from '../members.js';
+import { agentFacts, mayReceive, sentinelPods, serverPods } from '../members.js';
 import type { TopologySettings } from '../settings.js';
 import type { Mounts, TopologyContext } from './context.js';
 
@@ -70,7 +70,7 @@ export function addSentinels(context: TopologyContext, mounts: Mounts): PodSet |
 function memberPod({ settings, names, part }: TopologyContext, mounts: Mounts, parts: PodProcesses) {
   const { images, spread, resources, pod, access } = settings;
   const props = { images, resources, facts: agentFacts(settings), external: access.external };
-  const exporter = exporterOf(settings, props.facts.auth, parts);
+  const exporter = exporterOf(settings, parts);
   return {
     ...part,
     spread,
@@ -82,7 +82,7 @@ function memberPod({ settings, names, part }: TopologyContext, mounts: Mounts, p
     // The agent and the Sentinel start before the server, because the agent decides when the server starts and in which
     // role. They stop after the server, because the switchover at shutdown needs both of them.
     sidecars: [
-      agentContainer(props, { parts, writesExporterPasswords: exporter?.withPassword ?? false }),
+      agentContainer(props, { parts, writesExporterPasswords: exporter !== undefined }),
       ...gatewayContainers(props, parts),
       ...(parts === 'server sentinel' ? [engineContainer('sentinel', props)] : []),
     ],
@@ -91,20 +91,17 @@ function memberPod({ settings, names, part }: TopologyContext, mounts: Mounts, p
 }
 
 /** Returns the settings of a pod's exporter, or undefined if no process in the pod is scraped. */
-function exporterOf(settings: TopologySettings, auth: AuthFacts, parts: PodProcesses): ExporterProps | undefined {
+function exporterOf(settings: TopologySettings, parts: PodProcesses): ExporterProps | undefined {
   const { metrics, images, resources, tls } = settings;
   const scrapesServer = parts !== 'sentinel' && metrics.exporter !== undefined;
   const scrapesSentinel = parts !== 'server' && metrics.exporter?.sentinels === true;
   if (!scrapesServer && !scrapesSentinel) return undefined;
-  const hasSentinelPassword = auth.sentinels === 'own' || (auth.sentinels === 'same' && auth.servers);
   return {
     image: images.exporter,
     resources: resources.exporter,
     tls: tls?.isInUse ? tls : undefined,
     port: scrapesServer ? serverPortOf(settings) : SENTINEL_PORT,
     withSentinel: scrapesServer && scrapesSentinel,
-    withPassword: (scrapesServer && auth.servers) || (scrapesSentinel && hasSentinelPassword),
-    withUser: usesAclUsers(settings),
   };
 }
 

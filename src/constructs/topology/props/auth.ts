@@ -1,3 +1,4 @@
+import { objectNames } from '../../../contract/names.js';
 import {
   Auth,
   type AuthOptions,
@@ -6,7 +7,9 @@ import {
   type SecretKeyOptions,
   SentinelAuth,
 } from '../../auth/auth.js';
+import { listedUsers, secretsOf } from '../../auth/password.js';
 import { NODE_IMAGE } from '../../kube/images.js';
+import { type NameOrResource, nameOf } from '../../kube/reference.js';
 import { alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { duration, seconds } from '../../schema/quantities.js';
 import { choice, count, flag, required, text } from '../../schema/value-kind.js';
@@ -19,12 +22,18 @@ import { userKeys, userRules } from './users.js';
 /** The props for authentication. */
 export interface AuthProps {
   /**
-   * The source of the password. `none` is allowed only if `network` restricts the clients, or with `allowInsecureAuth`.
+   * The source of the applications' password. `none` is allowed only if `network` restricts the clients, or with `allowInsecureAuth`.
    * @default - the key `password` of the Secret `<name>-auth`, which must exist
    * @example
    * Auth.fromSecret(secret, { key: 'password', users: [{ name: 'shop' }] })
    */
   readonly auth?: Auth;
+  /**
+   * An existing Secret with the passwords of the topology's own components, in the keys `password` and `verification`.
+   * No application may read it. Set this if no Job may create Secrets in the namespace.
+   * @default - the Secret `<name>-internal-auth`, which a Job generates unless `standbyOf` is set
+   */
+  readonly internalSecret?: NameOrResource;
   /**
    * Allows two insecure settings: a literal password, and no password while `network` allows all clients. Use this
    * option only for development and tests.
@@ -33,7 +42,8 @@ export interface AuthProps {
   readonly allowInsecureAuth?: boolean;
 }
 
-export type AuthSettings = Required<Pick<AuthProps, 'auth'>> & Pick<AuthProps, 'allowInsecureAuth'>;
+export type AuthSettings = Required<Pick<AuthProps, 'auth'>> &
+  Pick<AuthProps, 'allowInsecureAuth'> & { readonly internalSecret?: string };
 
 interface SecretFields extends SecretKeyOptions {
   /** The name of the Secret. @default - `<name>-auth` */
@@ -110,17 +120,19 @@ const passwordSource = alternatives<Omit<AuthFields, keyof AuthOptions>, AuthOpt
 
 export const authKeys: EntriesOf<AuthProps> = {
   auth: either({ none: Auth.none() }, passwordSource),
+  internalSecret: text('cache-internal-auth'),
   allowInsecureAuth: flag(),
 };
 
-export function resolveAuth({ auth, allowInsecureAuth }: AuthProps): AuthSettings {
-  return { auth: auth ?? Auth.fromSecret(), allowInsecureAuth };
+export function resolveAuth({ auth, internalSecret, allowInsecureAuth }: AuthProps): AuthSettings {
+  return { auth: auth ?? Auth.fromSecret(), internalSecret: nameOf(internalSecret), allowInsecureAuth };
 }
 
 /** Validates the authentication settings. Error messages never include a password. */
 export function* authRules(settings: AuthSettings & NamingSettings & NetworkSettings): Generator<Violation> {
   const { source, sentinels } = settings.auth;
   yield* unauthenticatedAccessRules(settings);
+  yield* internalSecretRules(settings);
   yield* userRules(settings.auth, settings.name);
   if (sentinels?.secret) yield* secretRules(sentinels.secret, ['auth', 'sentinels', 'secret']);
   switch (source.kind) {
@@ -153,21 +165,30 @@ export function* authRules(settings: AuthSettings & NamingSettings & NetworkSett
   }
 }
 
-/** Rejects servers or Sentinels without a password on an open network, unless `allowInsecureAuth` is set. */
+/** Rejects servers without a password on an open network, unless `allowInsecureAuth` is set. */
 function* unauthenticatedAccessRules({
   auth,
   allowInsecureAuth,
   network,
 }: AuthSettings & NetworkSettings): Generator<Violation> {
-  if (allowInsecureAuth || network.isClosed) return;
-  const isOpen = auth.source.kind === 'none';
-  if (!isOpen && (auth.sentinels === undefined || auth.sentinels.secret)) return;
-  const risk = isOpen
-    ? 'Otherwise, any client that reaches the servers could read and delete all data.'
-    : 'Otherwise, any client that reaches a Sentinel could change the master.';
+  if (allowInsecureAuth || network.isClosed || auth.source.kind !== 'none') return;
   yield {
-    path: isOpen ? ['auth'] : ['auth', 'sentinels'],
-    message: `'${isOpen ? 'auth' : 'auth.sentinels'}' must not be 'none' while 'network' is '${network.mode === 'none' ? 'none' : 'open'}'. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. ${risk}`,
+    path: ['auth'],
+    message: `'auth' must not be 'none' while 'network' is '${network.mode === 'none' ? 'none' : 'open'}'. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. Otherwise, any client that reaches the servers could read and delete all data.`,
+  };
+}
+
+function* internalSecretRules({ auth, internalSecret, name }: AuthSettings & NamingSettings): Generator<Violation> {
+  if (internalSecret !== undefined) yield* objectNameRules(['internalSecret'], internalSecret, 'a Secret');
+  const internal = internalSecret ?? objectNames(name).internalSecret;
+  const ofApplications = [
+    ...Object.values(secretsOf(name, auth)),
+    ...listedUsers(name, auth).map(({ secret }) => secret),
+  ];
+  if (!ofApplications.some((secret) => secret?.name === internal)) return;
+  yield {
+    path: [internalSecret === undefined ? 'auth' : 'internalSecret'],
+    message: `The Secret '${internal}' must not hold both the internal password and an application's password. Use two Secrets. With the internal password, an application would be the administrator.`,
   };
 }
 

@@ -6,13 +6,14 @@ import { duration, seconds } from '../../schema/quantities.js';
 import { hasToken } from '../../schema/tokens.js';
 import { choice, flag, text, textsByName } from '../../schema/value-kind.js';
 import { isWithin, type Violation, violation } from '../../schema/violation.js';
+import type { AuthProps } from './auth.js';
 import { annotationRules, labelRules, type NamingSettings } from './naming.js';
 
 /** Options for the redis_exporter containers. */
 export interface ExporterOptions {
   /**
-   * Whether the metrics of the Sentinels are exported too.
-   * @default true
+   * Whether the metrics of the Sentinels are exported too. With `auth: none`, this lets a scrape list the names of keys.
+   * @default - `true`, unless `auth` is `none`
    */
   readonly sentinels?: boolean;
 }
@@ -93,12 +94,12 @@ export const metricsKeys: EntriesOf<MetricsProps> = {
   ),
 };
 
-export function resolveMetrics({ metrics = {} }: MetricsProps): MetricsSettings {
+export function resolveMetrics({ metrics = {}, auth }: MetricsProps & AuthProps): MetricsSettings {
   const exporter = optionsOf(metrics.exporter);
   const monitor = optionsOf(metrics.monitor);
   return {
     metrics: {
-      exporter: exporter && { sentinels: exporter.sentinels ?? true },
+      exporter: exporter && { sentinels: exporter.sentinels ?? auth?.source.kind !== 'none' },
       monitor: monitor && { ...monitor, kind: monitor.kind ?? 'PodMonitor' },
       rules: optionsOf(metrics.rules),
       dashboard: optionsOf(metrics.dashboard),

@@ -5,7 +5,6 @@ import { hasFormat } from '../../schema/tokens.js';
 import { required, text } from '../../schema/value-kind.js';
 import { secretNameRules, secretRules, type Violation, violation } from '../../schema/violation.js';
 import { serviceKeys, serviceRules } from './access.js';
-import type { AuthSettings } from './auth.js';
 import type { BackupSettings } from './backup.js';
 import { ADDRESS, type ExternalSettings, passwordKey, tlsEntries } from './external.js';
 import { kubernetesRules } from './kubernetes.js';
@@ -30,7 +29,7 @@ export interface StandbySettings {
   readonly isFormerSite: boolean;
 }
 
-type CheckedSettings = StandbySettings & ExternalSettings & BackupSettings & PersistenceSettings & AuthSettings;
+type CheckedSettings = StandbySettings & ExternalSettings & BackupSettings & PersistenceSettings;
 
 export function resolveStandby({ standbyOf }: StandbyProps): StandbySettings {
   return standbyOf === 'none' ? { isFormerSite: true } : { standbyOf, isFormerSite: false };
@@ -73,8 +72,5 @@ function* conflicts(settings: CheckedSettings): Generator<string> {
   }
   if (settings.storage === undefined) {
     yield "'standbyOf' needs volumes. Set 'persistence: { size: 8Gi }'. A site stores its role (active or standby) on the volumes.";
-  }
-  if (settings.auth.source.kind === 'none') {
-    yield "'standbyOf' needs a password. Remove 'auth: none'. Otherwise, any client of the bridge (the pod that replicates between sites) could read all data.";
   }
 }

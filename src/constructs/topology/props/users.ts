@@ -66,7 +66,7 @@ export function* userRules(auth: Auth, topology: string): Generator<Violation> {
     yield {
       path: ['auth', 'users'],
       message:
-        "'auth.users' must not be set if 'auth' is 'none'. Use a Secret for 'auth'. The topology's internal users need passwords.",
+        "'auth.users' must not be set if 'auth' is 'none'. Use a Secret for 'auth'. Without a password, every client would have the default user's access to all keys.",
     };
     return;
   }
@@ -201,8 +201,7 @@ function* uniquenessRules(auth: Auth, users: readonly ApplicationUser[], topolog
   const taken = new Map<string, string>();
   const { servers } = secretsOf(topology, auth);
   if (servers) taken.set(`${servers.name}/${servers.key}`, "the topology's own password");
-  taken.set(`${servers?.name}/verification`, "the verification Job's password");
-  for (const [index, { name, secret }] of listedUsers(topology, auth, false).entries()) {
+  for (const [index, { name, secret }] of listedUsers(topology, auth).entries()) {
     const path = ['auth', 'users', index];
     if (names.has(name)) {
       yield violation(

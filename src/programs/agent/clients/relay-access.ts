@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { RELAY_ACCESS_FILE, type RelayAccess } from '../../../contract/relay.js';
+import { internalLogin } from '../../../redis/internal-users.js';
 import type { AgentContext } from '../agent-context.js';
 import { replaceFile } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import { loginOf } from '../secrets/accounts.js';
 import { dialsTls } from '../secrets/tls-store.js';
 import { errorEvent } from '../state/events.js';
 
@@ -39,7 +39,7 @@ export class RelayAccessWriter {
   private get access(): RelayAccess {
     const { settings, plan, passwords, tlsStore, memberNames } = this.context;
     return {
-      ...loginOf(settings, 'gateway', passwords.used),
+      ...internalLogin('gateway', passwords.used),
       tlsDir: dialsTls(settings) ? tlsStore?.config.dir : undefined,
       peers: plan.servers.filter((server) => server !== plan.me),
       aliases: memberNames.aliases,

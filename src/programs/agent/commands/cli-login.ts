@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import type { CliLogin } from '../../../contract/cli-login.js';
 import { RELAY_READ_PORT } from '../../../contract/ports.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import { derivedPassword, INTERNAL_USERS } from '../../../redis/internal-users.js';
+import { ADMIN_USER, derivedPassword, internalLogin } from '../../../redis/internal-users.js';
 import { TLS_FILES } from '../../runtime/tls-files.js';
 import { remove, writePrivate } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { tlsOptions } from '../health/connections.js';
-import { listedUsers, loginOf } from '../secrets/accounts.js';
-import { Passwords, readSecret } from '../secrets/passwords.js';
+import { enabledUsers, isInternal, listedUsers } from '../secrets/accounts.js';
+import { internalPassword, readSecret } from '../secrets/passwords.js';
 import { internalEndpointOf } from '../tls/endpoints.js';
 
 const PASSWORD_FILE_PREFIX = 'cli-password.';
@@ -33,7 +33,7 @@ export function prepareCliLogin(settings: AgentSettings, [part, requestedUser]: 
   if (!(part === 'redis' ? settings.hasServer : settings.hasSentinel)) {
     throw new Error(`Pod ${settings.podName} runs no ${part === 'redis' ? 'server' : 'Sentinel'}.`);
   }
-  const user = requestedUser ?? (settings.users?.default === 'closed' ? 'diagnostics' : 'default');
+  const user = requestedUser ?? ADMIN_USER;
   const password = passwordOf(settings, part, user);
   for (const { path, modifiedAt } of filesIn(settings.runDir, new RegExp(`^${PASSWORD_FILE_PREFIX}`))) {
     if (Date.now() - modifiedAt > ABANDONED_FILE_AGE_MS) remove(path);
@@ -44,40 +44,24 @@ export function prepareCliLogin(settings: AgentSettings, [part, requestedUser]: 
   return { user, passwordFile, options };
 }
 
-function passwordOf(settings: AgentSettings, part: Target, user: string): string | undefined {
-  const { users, usersDir } = settings;
-  const listed = usersDir === undefined ? [] : listedUsers(settings);
-  if (usersDir !== undefined && listed.includes(user)) {
-    const { value, fault } = readSecret(join(usersDir, user));
-    if (value === undefined) throw new Error(`The password of user '${user}' is not available: ${fault}.`);
-    return value;
-  }
-  const isDefaultOpen = users?.default !== 'closed';
-  if (user === 'default' && isDefaultOpen) return topologyPassword(settings, part);
-  const internalUser = users && INTERNAL_USERS.find((name) => name === user);
-  if (internalUser) return derivedPassword(topologyPassword(settings, part) ?? '', internalUser);
-  const validUsers = [...(isDefaultOpen ? ['default'] : []), ...listed, ...(users ? ['diagnostics'] : [])];
-  throw new Error(`User '${user}' cannot log in. Use one of: ${validUsers.join(', ')}.`);
+/** Returns a user's password, or undefined if the user needs none. */
+function passwordOf(settings: AgentSettings, target: Target, user: string): string | undefined {
+  const part = target === 'redis' ? 'server' : 'sentinel';
+  const enabled = enabledUsers(settings, part);
+  if (!enabled.includes(user)) throw new Error(`User '${user}' cannot log in. Use one of: ${enabled.join(', ')}.`);
+  if (isInternal(user)) return derivedPassword(internalPassword(settings), user);
+  const listed = listedUsers(settings).find(({ name, parts }) => name === user && parts.includes(part));
+  if (!listed) return undefined;
+  const { value, fault } = readSecret(listed.file);
+  if (value === undefined) throw new Error(`The password of user '${user}' is not available: ${fault}.`);
+  return value;
 }
 
 /** Returns the address and login with which a subcommand reaches its pod's server or Sentinel. */
 export function localEndpoint(settings: AgentSettings, part: Target, user: 'agent' | 'diagnostics'): Endpoint {
   const port = part === 'redis' ? settings.serverPort : settings.sentinelPort;
-  const login = loginOf(settings, user, topologyPassword(settings, part));
+  const login = internalLogin(user, internalPassword(settings));
   return { host: settings.local, port, tls: tlsOptions(settings), ...login };
-}
-
-/** Returns the password that the pod logs in with. During a rotation, the Secret may hold a different one. */
-function topologyPassword(
-  { passwordFile, sentinelPassword, passwordsDir }: AgentSettings,
-  part: Target,
-): string | undefined {
-  const own = part === 'sentinel' ? sentinelPassword : 'same';
-  const file = typeof own === 'object' ? own.file : passwordFile;
-  if (own === 'none' || file === undefined) return undefined;
-  const passwords = Passwords.load(passwordsDir, readSecret(file), own === 'same' ? 'passwords' : 'sentinel-passwords');
-  if (!passwords) throw new Error("The topology's Secret has no valid password. Run status to see why.");
-  return passwords.used;
 }
 
 function connectionOptions(settings: AgentSettings, part: Target): string[] {

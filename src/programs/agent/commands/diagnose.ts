@@ -32,7 +32,7 @@ const INTERNAL_CLIENT = /^(agent|sentinel|gateway)-|^diagnose$/;
 export async function collectEvidence(settings: AgentSettings, scanMs: number): Promise<PodEvidence> {
   // This process shares its container's CPU with the agent.
   setPriority(constants.priority.PRIORITY_LOW);
-  const users = ['default', BACKUP_USER, ...(settings.usersDir === undefined ? [] : listedUsers(settings))];
+  const users = ['default', BACKUP_USER, ...listedUsers(settings).map(({ name }) => name)];
   const readServer = async (send: Send): Promise<PodEvidence> => {
     const [server, denials] = await Promise.all([serverEvidence(send), denialsOf(send, 'server', users)]);
     if (scanMs === 0 || server.after.role !== 'slave') return { server, denials };

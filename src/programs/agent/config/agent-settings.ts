@@ -49,32 +49,23 @@ export interface AgentSettings extends Policy {
   readonly imports: ImportSettings;
   /** The memory that the topology's configuration assigns to the server's container, in bytes. */
   readonly memory: number;
-  /**
-   * The path of the mounted file with the servers' password. The Sentinels use it too, unless they have their own.
-   * Undefined without a password.
-   */
+  /** The path of the mounted file with the internal password, from which the components' passwords are derived. */
+  readonly internalPasswordFile: string;
+  /** The path of the mounted file with the default user's password. Undefined without a password. */
   readonly passwordFile?: string;
-  /** The Sentinels' password: the same as the servers', none, or a separate one in a file. */
+  /** The default user's password on the Sentinels: the same as on the servers, none, or a separate one in a file. */
   readonly sentinelPassword: 'same' | 'none' | { readonly file: string };
-  /** The exporter's password file and HTTP port. Undefined if the pod has no exporter, or no password is required. */
+  /** The exporter's password file and HTTP port. Undefined if the pod has no exporter. */
   readonly exporter?: { readonly passwordsFile: string; readonly port: number };
   /** The TLS settings. Undefined without TLS. */
   readonly tls?: AgentTlsSettings;
-  /** The ACL settings. If undefined, all processes log in as the `default` user. */
-  readonly users?: UserSettings;
   readonly configDir: string;
   readonly dataDir: string;
   readonly runDir: string;
-  /**
-   * The directory that stores the current passwords. If `users` is set, only the agent can access it. Otherwise it is
-   * the same as `runDir`.
-   */
+  /** The directory that stores the current passwords. Only the agent can access it. */
   readonly passwordsDir: string;
-  /**
-   * The directory with the password files of users that have their own Secret. It can be set even if the topology has
-   * no `users`, because the built-in `backup` user also has its own Secret.
-   */
-  readonly usersDir?: string;
+  /** The directory with the password files of users that have their own Secret. */
+  readonly usersDir: string;
 }
 
 export interface AgentTlsSettings {
@@ -82,18 +73,6 @@ export interface AgentTlsSettings {
   readonly clients: 'none' | 'optional' | 'required';
   /** Set while TLS is being turned on or off. Plaintext is then accepted too. */
   readonly transition?: TlsTransitionSettings;
-}
-
-export interface UserSettings {
-  /** The ACL user that may request a switchover. Undefined unless the topology has a switchover drill. */
-  readonly drillUser?: string;
-  /**
-   * The state of the `default` user.
-   * - `closed`: it is disabled.
-   * - `open`: it accepts the topology's password.
-   * - `used`: it accepts that password, and the topology's own processes still log in as `default`.
-   */
-  readonly default: 'closed' | 'open' | 'used';
 }
 
 /**
@@ -162,16 +141,16 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
       mayReceive: isYes('RECEIVE'),
     },
     memory: read.number('MEMORY_MIB', 1) * 2 ** 20,
+    internalPasswordFile: read.path('INTERNAL_PASSWORD_FILE'),
     passwordFile: read.passwordFile('PASSWORD_FILE'),
     sentinelPassword: sentinelPassword(read),
     exporter: exporter(read),
     tls: tls(read),
-    users: users(read),
-    usersDir: read.has('USERS_DIR') || read.has('DEFAULT_USER') ? read.path('USERS_DIR') : undefined,
+    usersDir: read.path('USERS_DIR'),
     configDir: read.path('CONFIG_DIR'),
     dataDir: read.path('DATA_DIR'),
     runDir: read.path('RUN_DIR'),
-    passwordsDir: read.path(read.has('KEPT_DIR') ? 'KEPT_DIR' : 'RUN_DIR'),
+    passwordsDir: read.path('KEPT_DIR'),
   };
 }
 
@@ -200,11 +179,6 @@ function transition(read: EnvironmentReader): TlsTransitionSettings | undefined 
   });
   const stage = read.oneOf('TLS_TRANSITION', ['accept', 'prefer']);
   return { stage, redis: ports('REDIS'), sentinel: ports('SENTINEL') };
-}
-
-function users(read: EnvironmentReader): AgentSettings['users'] {
-  if (!read.has('DEFAULT_USER')) return undefined;
-  return { default: read.oneOf('DEFAULT_USER', ['closed', 'open', 'used']), drillUser: read.optional('DRILL_USER') };
 }
 
 /** The ports on which the server or Sentinel listens inside the pod while TLS is being turned on or off. */

@@ -14,7 +14,7 @@ export const CLOSED_PORT = 1;
 
 /** The logins that a server or Sentinel accepts. */
 export interface ProcessAuth {
-  /** The value of `requirepass`. Undefined if there is no password, or if `userLines` define all logins. */
+  /** The value of `requirepass`. Undefined if the template has no such line. */
   readonly password?: string;
   /** The `user` directives. */
   readonly userLines: readonly string[];
@@ -143,33 +143,19 @@ function epochOf(word: string | undefined): number {
 }
 
 export interface ActivePasswords {
-  /** The password that this pod logs in with. Undefined if authentication is disabled. */
-  readonly used?: string;
+  /** The internal password from which this pod derives its logins. */
+  readonly used: string;
   /** A second password that is also accepted. */
   readonly accepted?: string;
 }
 
-/**
- * Returns the passwords and permissions of the `default` user.
- *
- * A second password needs a `user` line, because `requirepass` takes only one. That line grants all permissions, or the
- * server would silently drop transactions when it loads its AOF.
- * @param rules ACL rules that remove some of these permissions. They must keep those that are needed to load an AOF.
- */
-export function defaultUserAuth({ used, accepted }: ActivePasswords, rules: readonly string[] = []): ProcessAuth {
-  const user = (...passwords: string[]) => ['user default on', ...passwords, '~* &* +@all', ...rules].join(' ');
-  if (used === undefined) return { userLines: rules.length === 0 ? [] : [user('nopass')] };
-  if (accepted !== undefined) return { password: used, userLines: [user(quoted(`>${used}`), quoted(`>${accepted}`))] };
-  return { password: used, userLines: rules.length === 0 ? [] : [user(quoted(`>${used}`))] };
-}
-
 export interface Login {
-  readonly user?: string;
-  readonly password?: string;
+  readonly user: string;
+  readonly password: string;
 }
 
 function loginValues(prefix: string, { user, password }: Login): PlaceholderValues {
-  return { [`${prefix}-user`]: user, [`${prefix}-password`]: password === undefined ? undefined : quoted(password) };
+  return { [`${prefix}-user`]: user, [`${prefix}-password`]: quoted(password) };
 }
 
 /** Returns the values of the placeholders that both templates have. */

@@ -136,15 +136,11 @@ export class SentinelConnections {
    * Applies the `SENTINEL DEBUG` timings. A Sentinel does not persist them, so they are sent on every new connection.
    */
   private setDebug(): void {
-    const { settings, plan, sentinelPasswords, log } = this.context;
+    const { settings, plan, passwords, log } = this.context;
     const { sentinelDebug } = settings;
     this.links.get(plan.nearest)?.ask(['SENTINEL', 'DEBUG', ...sentinelDebug], (outcome) => {
       if (outcome.kind !== 'error') return;
-      log(
-        errorEvent(
-          `SENTINEL DEBUG ${sentinelDebug.join(' ')} was refused: ${sentinelPasswords.redacted(outcome.message)}`,
-        ),
-      );
+      log(errorEvent(`SENTINEL DEBUG ${sentinelDebug.join(' ')} was refused: ${passwords.redacted(outcome.message)}`));
     });
   }
 
@@ -175,10 +171,7 @@ export function hasRestartClaim(clientList: string): boolean {
 }
 
 /** Returns the settings for a connection to the Sentinel at `host`. */
-export function sentinelLink(
-  { settings, sentinelPasswords, endpointOf, clock }: AgentContext,
-  host: string,
-): LinkProps {
-  const keys = agentCredentials(settings, sentinelPasswords);
+export function sentinelLink({ settings, passwords, endpointOf, clock }: AgentContext, host: string): LinkProps {
+  const keys = agentCredentials(passwords);
   return { host, port: settings.sentinelPort, keys, endpointOf, now: () => clock.now() };
 }

@@ -44,7 +44,7 @@ export function serverLink(
     ['CLIENT', 'NO-EVICT', 'ON'],
     ['CLIENT', 'SETNAME', `agent-${name}`],
   ];
-  const keys = agentCredentials(settings, passwords);
+  const keys = agentCredentials(passwords);
   return { host, port: settings.serverPort, keys, endpointOf, now: () => clock.now(), setup };
 }
 

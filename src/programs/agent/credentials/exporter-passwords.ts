@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { request } from 'node:http';
+import { internalLogin } from '../../../redis/internal-users.js';
 import { sendRequest } from '../../runtime/http.js';
 import { replaceFile } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import { loginOf } from '../secrets/accounts.js';
 import type { Passwords } from '../secrets/passwords.js';
 import { dialsTls } from '../secrets/tls-store.js';
 import { type AgentEvent, errorEvent } from '../state/events.js';
@@ -37,7 +37,6 @@ export class ExporterPasswords {
   constructor(
     private readonly settings: AgentSettings,
     private readonly passwords: Passwords,
-    private readonly sentinelPasswords: Passwords,
     private readonly log: (event: AgentEvent) => void,
   ) {}
 
@@ -61,13 +60,8 @@ export class ExporterPasswords {
   private fileContent(): string {
     const { local, serverPort, sentinelPort } = this.settings;
     const scheme = dialsTls(this.settings) ? 'rediss' : 'redis';
-    const passwordByPort = { [serverPort]: this.passwords.used, [sentinelPort]: this.sentinelPasswords.used };
-    const entries = Object.entries(passwordByPort).flatMap(([port, one]) => {
-      const { user, password } = loginOf(this.settings, 'exporter', one);
-      return password === undefined
-        ? []
-        : [[`${scheme}://${user === undefined ? '' : `${user}@`}${local}:${port}`, password]];
-    });
+    const { user, password } = internalLogin('exporter', this.passwords.used);
+    const entries = [serverPort, sentinelPort].map((port) => [`${scheme}://${user}@${local}:${port}`, password]);
     return JSON.stringify(Object.fromEntries(entries));
   }
 

@@ -1,13 +1,13 @@
 import type { PasswordStatus } from '../../../contract/agent-status.js';
 import { ask } from '../../../redis/connection.js';
+import { derivedPassword, internalLogin } from '../../../redis/internal-users.js';
 import type { OutcomeKind } from '../../../redis/outcome.js';
 import { replicaPeers, sentinelPeers, viewOf } from '../../../redis/sentinel.js';
 import { AGENT_LIMITS, type Link, REQUEST_TIMEOUT_MS } from '../connections/link.js';
 import type { TaskContext } from '../connections/task-context.js';
-import { loginOf } from '../secrets/accounts.js';
-import { type MountedPassword, type Passwords, readSecret } from '../secrets/passwords.js';
+import { type MountedPassword, readSecret } from '../secrets/passwords.js';
 import { isMemberSentinel, isMemberServer } from '../sentinel/membership.js';
-import type { SentinelOrders } from '../sentinel/sentinel-orders.js';
+import { type SentinelOrders, sentinelLoginCommands } from '../sentinel/sentinel-orders.js';
 import { type AgentEvent, errorEvent } from '../state/events.js';
 import type { PasswordProcess, PodConfig } from '../state/observed-state.js';
 import type { PasswordStepName } from './decide/password.js';
@@ -15,30 +15,8 @@ import { PasswordDriver, type PasswordHost, type PasswordReply } from './drive/p
 
 type Command = readonly string[];
 
-/** A password that can be rotated, and the processes that it protects. */
-export interface RotatablePassword {
-  readonly of: 'all' | 'servers' | 'sentinels';
-  /** The path of the mounted Secret key. */
-  readonly file: string;
-  readonly active: Passwords;
-}
-
-/** Lists the topology's distinct passwords: none, one or two. */
-export function rotatablePasswords({ settings, passwords, sentinelPasswords }: TaskContext): RotatablePassword[] {
-  const { passwordFile, sentinelPassword } = settings;
-  const isShared = sentinelPassword === 'same';
-  const rotatable: RotatablePassword[] = [];
-  if (passwordFile !== undefined) {
-    rotatable.push({ of: isShared ? 'all' : 'servers', file: passwordFile, active: passwords });
-  }
-  if (typeof sentinelPassword === 'object') {
-    rotatable.push({ of: 'sentinels', file: sentinelPassword.file, active: sentinelPasswords });
-  }
-  return rotatable;
-}
-
 /**
- * Rotates one password. `PasswordDriver` decides the steps, and this class runs those steps against the real servers
+ * Rotates the internal password. `PasswordDriver` decides the steps, and this class runs those steps against the real servers
  * and Sentinels.
  */
 export class PasswordRotation implements PasswordHost {
@@ -46,14 +24,8 @@ export class PasswordRotation implements PasswordHost {
 
   constructor(
     private readonly context: TaskContext,
-    private readonly rotated: RotatablePassword,
     private readonly sentinelOrders: SentinelOrders,
   ) {}
-
-  /** The name of this password in the status report. */
-  get of(): string {
-    return { all: 'the topology', servers: 'the servers', sentinels: 'the Sentinels' }[this.rotated.of];
-  }
 
   get status(): PasswordStatus {
     return this.driver.status;
@@ -71,16 +43,16 @@ export class PasswordRotation implements PasswordHost {
   }
 
   get secret(): MountedPassword {
-    return readSecret(this.rotated.file);
+    return readSecret(this.context.settings.internalPasswordFile);
   }
 
   get active(): { readonly used: string; readonly accepted?: string } {
-    const { used = '', accepted } = this.rotated.active;
+    const { used, accepted } = this.context.passwords;
     return { used, accepted };
   }
 
   get parts(): PasswordProcess[] {
-    return processesOf(this.plan).filter((part) => part === 'sentinel' || this.rotated.of !== 'sentinels');
+    return processesOf(this.plan);
   }
 
   now(): number {
@@ -93,7 +65,7 @@ export class PasswordRotation implements PasswordHost {
 
   activate(used: string, accepted: string): boolean {
     try {
-      this.rotated.active.activate(used, accepted);
+      this.context.passwords.activate(used, accepted);
       return true;
     } catch {
       const { passwordsDir } = this.context.settings;
@@ -114,42 +86,24 @@ export class PasswordRotation implements PasswordHost {
     else done(link !== undefined);
   }
 
-  /**
-   * Returns the commands for one rotation step. Never add a bare `resetpass` or `CONFIG SET requirepass` here, because
-   * both would remove the second password, which must stay valid during the rotation.
-   */
   private commands(part: PasswordProcess, step: PasswordStepName): Command[] {
-    const { settings, accounts } = this.context;
-    const { of } = this.rotated;
-    const { used, accepted } = this.active;
-    const login = (user: 'replication' | 'sentinel') => loginOf(settings, user, used).password ?? '';
-    const both = [`>${used}`, ...(accepted === undefined ? [] : [`>${accepted}`])];
-    // A Sentinel with its own password sends the servers' password, but does not accept it from clients.
-    const acceptsPassword = part === 'server' || of !== 'servers';
-    const acceptCommands = settings.users
-      ? accounts.internalUserCommands(part)
-      : [['ACL', 'SETUSER', 'default', ...both]];
-    const commands: Command[] = acceptsPassword ? acceptCommands : [];
-    if (step === 'use' && part === 'server') commands.push(['CONFIG', 'SET', 'masterauth', login('replication')]);
-    if (step === 'use' && part === 'sentinel') {
-      if (of !== 'servers') commands.push(['SENTINEL', 'CONFIG', 'SET', 'sentinel-pass', login('sentinel')]);
-      if (of !== 'sentinels') commands.push(['SENTINEL', 'SET', settings.masterName, 'auth-pass', login('sentinel')]);
-    }
-    return commands;
+    const { settings, accounts, passwords } = this.context;
+    const commands = accounts.internalUserCommands(part);
+    if (step === 'accept') return commands;
+    if (part === 'server')
+      return [...commands, ['CONFIG', 'SET', 'masterauth', derivedPassword(passwords.used, 'replication')]];
+    return [...commands, ...sentinelLoginCommands(settings.masterName, passwords.used)];
   }
 
   askAll(password: string, done: (replies: readonly PasswordReply[]) => void): void {
     const { plan, settings, observed } = this.context;
-    const { of } = this.rotated;
     const master = observed.sentinels.get(plan.nearest)?.view?.master;
-    const servers = of === 'sentinels' ? [] : plan.servers;
-    const sentinels = of === 'servers' ? [] : plan.sentinels;
     const ask = async (host: string, port: number, isMaster: boolean): Promise<PasswordReply> => {
       return { who: `${host}:${port}`, kind: await this.ping(host, port, password), isMaster };
     };
     const asked = [
-      ...servers.map((host) => ask(host, settings.serverPort, host === master)),
-      ...sentinels.map((host) => ask(host, settings.sentinelPort, false)),
+      ...plan.servers.map((host) => ask(host, settings.serverPort, host === master)),
+      ...plan.sentinels.map((host) => ask(host, settings.sentinelPort, false)),
     ];
     void Promise.all(asked).then(done);
   }
@@ -162,8 +116,8 @@ export class PasswordRotation implements PasswordHost {
   }
 
   private async ping(host: string, port: number, password: string): Promise<OutcomeKind> {
-    const { settings, endpointOf } = this.context;
-    const endpoint = { ...endpointOf(host, port), ...loginOf(settings, 'agent', password) };
+    const { endpointOf } = this.context;
+    const endpoint = { ...endpointOf(host, port), ...internalLogin('agent', password) };
     return (await ask(endpoint, ['PING'], REQUEST_TIMEOUT_MS, AGENT_LIMITS)).kind;
   }
 

@@ -2,35 +2,44 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { log, type WaitTracker } from '../report/log.js';
 import { isValidFor, readCertificate } from '../secrets/certificate.js';
-import { NO_SECRET, Passwords, readSecret } from '../secrets/passwords.js';
+import { type MountedPassword, Passwords, readSecret } from '../secrets/passwords.js';
 import { certificateRequirements, dialsTls, TlsStore } from '../secrets/tls-store.js';
+import type { UserPasswords } from '../secrets/user-passwords.js';
 import { errorEvent } from '../state/events.js';
 
 /** The interval at which a missing or invalid Secret is read again at startup. */
 const SECRET_RETRY_MS = 500;
 
-export async function awaitSentinelPassword(
-  settings: AgentSettings,
-  passwords: Passwords,
-  waiting: WaitTracker,
-): Promise<Passwords> {
-  const { sentinelPassword: own } = settings;
-  if (own === 'same') return passwords;
-  return awaitPassword(settings, own === 'none' ? undefined : own.file, 'sentinel-passwords', waiting);
+/** The messages that are logged while the agent waits for a Secret. */
+const NO_SECRET =
+  "the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes";
+const NO_INTERNAL_SECRET =
+  "the internal password is missing. Create the Secret of internalSecret (NAME-internal-auth by default) with the keys 'password' and 'verification'. With standbyOf, copy it from the other site";
+
+/** Waits for the passwords of the default user, so that a pod to which no application can log in does not become ready. */
+export async function awaitDefaultUser(userPasswords: UserPasswords, waiting: WaitTracker): Promise<void> {
+  for (const { id, file } of userPasswords.users.filter(({ name }) => name === 'default')) {
+    await awaitSecret(file, NO_SECRET, waiting, ({ value }) => value ?? userPasswords.hashesOf(id)[0]);
+  }
 }
 
-export async function awaitPassword(
-  settings: AgentSettings,
-  file: string | undefined,
-  name: 'passwords' | 'sentinel-passwords',
+export function awaitInternalPassword(settings: AgentSettings, waiting: WaitTracker): Promise<Passwords> {
+  const load = (secret: MountedPassword) => Passwords.load(settings.passwordsDir, secret);
+  return awaitSecret(settings.internalPasswordFile, NO_INTERNAL_SECRET, waiting, load);
+}
+
+/** Reads a mounted Secret until `use` returns a result. */
+async function awaitSecret<T>(
+  file: string,
+  ifMissing: string,
   waiting: WaitTracker,
-): Promise<Passwords> {
-  if (file === undefined) return Passwords.none();
+  use: (secret: MountedPassword) => T | undefined,
+): Promise<T> {
   for (;;) {
     const secret = readSecret(file);
-    const passwords = Passwords.load(settings.passwordsDir, secret, name);
-    if (passwords) return passwords;
-    if (secret.missing) waiting.set('agent', NO_SECRET);
+    const result = use(secret);
+    if (result !== undefined) return result;
+    if (secret.missing) waiting.set('agent', ifMissing);
     else waiting.set('agent', `password: ${secret.fault}`, 'error');
     await sleep(SECRET_RETRY_MS);
   }

@@ -1,7 +1,7 @@
 import type { PasswordStatus } from '../../../contract/agent-status.js';
 import { Periodic } from '../common/periodic.js';
 import type { TaskContext } from '../connections/task-context.js';
-import type { UserPasswords } from '../secrets/user-passwords.js';
+import type { ListedUser, UserPasswords } from '../secrets/user-passwords.js';
 import { errorEvent, event } from '../state/events.js';
 import type { PasswordProcess } from '../state/observed-state.js';
 import { SECRET_POLL_MS } from './decide/password.js';
@@ -14,19 +14,24 @@ import { linkTo, processesOf } from './password-rotation.js';
 export class UserPasswordRotation {
   private readonly schedule = new Periodic(SECRET_POLL_MS);
   /** The users whose current passwords the server or the Sentinel has not yet acknowledged. */
-  private readonly pending: Readonly<Record<PasswordProcess, Set<string>>> = { server: new Set(), sentinel: new Set() };
+  private readonly pending: Readonly<Record<PasswordProcess, Set<ListedUser>>> = {
+    server: new Set(),
+    sentinel: new Set(),
+  };
   private readonly faults = new Map<string, string | undefined>();
 
   constructor(
     private readonly context: TaskContext,
     private readonly userPasswords: UserPasswords,
   ) {
+    // An earlier agent process may have stored a password without applying it.
+    for (const user of userPasswords.users) if (userPasswords.hashesOf(user.id).length > 1) this.markPending(user);
     this.poll();
   }
 
   /** The rotation state, by user. */
   get states(): Readonly<Record<string, PasswordStatus>> {
-    return Object.fromEntries(this.userPasswords.users.map((user) => [user, this.stateOf(user)]));
+    return Object.fromEntries(this.userPasswords.users.map((user) => [user.id, this.stateOf(user)]));
   }
 
   /** Reads the users' Secrets and applies new passwords if a check is due. Returns the time of the next check. */
@@ -38,8 +43,8 @@ export class UserPasswordRotation {
     return this.schedule.due;
   }
 
-  private stateOf(user: string): PasswordStatus {
-    const count = this.userPasswords.hashesOf(user).length;
+  private stateOf(user: ListedUser): PasswordStatus {
+    const count = this.userPasswords.hashesOf(user.id).length;
     if (count === 0) return { state: 'missing', text: 'no password' };
     if (count === 1) return { state: 'stable', text: 'one password' };
     const isPending = processesOf(this.context.plan).some((part) => this.pending[part].has(user));
@@ -50,11 +55,11 @@ export class UserPasswordRotation {
     const { log, settings } = this.context;
     try {
       for (const { user, changed, fault } of this.userPasswords.refresh()) {
-        this.logProblem(user, fault);
+        this.logProblem(user.id, fault);
         if (!changed) continue;
-        for (const part of processesOf(this.context.plan)) this.pending[part].add(user);
-        if (this.userPasswords.hashesOf(user).length > 1)
-          log(event('user-password-changed', { user, accepted: 'both' }));
+        this.markPending(user);
+        if (this.userPasswords.hashesOf(user.id).length > 1)
+          log(event('user-password-changed', { user: user.id, accepted: 'both' }));
       }
     } catch {
       log(
@@ -63,6 +68,10 @@ export class UserPasswordRotation {
         ),
       );
     }
+  }
+
+  private markPending(user: ListedUser): void {
+    for (const part of user.parts) this.pending[part].add(user);
   }
 
   /** Logs each problem once. */

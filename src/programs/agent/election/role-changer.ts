@@ -1,13 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { derivedPassword } from '../../../redis/internal-users.js';
+import { derivedPassword, internalLogin } from '../../../redis/internal-users.js';
 import type { AgentContext } from '../agent-context.js';
 import { readText, replaceFile } from '../common/files.js';
 import { CLOSED_PORT } from '../config/config-files.js';
 import { Link } from '../connections/link.js';
 import { serverLink } from '../connections/server-connections.js';
 import type { Role } from '../protocol/state.js';
-import { loginOf } from '../secrets/accounts.js';
 import { hashOf } from '../secrets/passwords.js';
 import { ON_REJECTION, onRejectionValue } from '../settings/decide/settings.js';
 import type { OrderResult } from '../state/observed-state.js';
@@ -52,6 +51,8 @@ export class RoleChanger {
   /** The number of changes that were ordered. A change that waits is dropped if a later one arrives. */
   private changes = 0;
   private usedLogin?: ReplicaLogin;
+  /** The connection on which the server's `LOAD_SELECTOR` was removed, identified by the time it was established. */
+  private loadEndedOn?: number;
 
   constructor(
     private readonly context: AgentContext,
@@ -113,15 +114,14 @@ export class RoleChanger {
     if (!feeder) return this.send([this.detach()], done);
     const change = ++this.changes;
     if (!(await mayAttach()) || change !== this.changes) return done('refused');
-    const { settings, passwords } = this.context;
-    const { user = '', password = '' } = loginOf(settings, 'replication', passwords.used);
+    const { user, password } = internalLogin('replication', this.context.passwords.used);
     const login = ['CONFIG', 'SET', 'masteruser', user, 'masterauth', password];
     this.send([login, ['REPLICAOF', feeder.host, String(feeder.port)]], done);
   }
 
   private login({ epoch, isHeld }: Pick<Extract<Role, { kind: 'follower' }>, 'epoch' | 'isHeld'>): Command {
-    const { plan, settings, passwords } = this.context;
-    const { password = 'none' } = loginOf(settings, 'replication', passwords.used);
+    const { plan, passwords } = this.context;
+    const password = derivedPassword(passwords.used, 'replication');
     const user = this.replicaUser(plan.strict ? epoch : 'any', this.currentLogin().requiredLineage);
     return ['CONFIG', 'SET', 'masteruser', isHeld ? HELD_USER : user, 'masterauth', password];
   }
@@ -147,12 +147,7 @@ export class RoleChanger {
 
   private admitReplicas(user: string): Command {
     const { used, accepted } = this.context.passwords;
-    // While ACL users are being turned on, some replicas send the topology's password, and others the derived one.
-    // Afterwards, `ACL LIST` must not show the hash of the topology's password, because it can sign requests to agents.
-    const own = [used, accepted].filter((one) => one !== undefined);
-    const derived = own.map((one) => derivedPassword(one, 'replication'));
-    const passwords = this.context.settings.users?.default === 'closed' ? derived : [...own, ...derived];
-    const logins = passwords.length > 0 ? passwords.map((one) => `#${hashOf(one)}`) : ['nopass'];
+    const logins = [used, accepted].flatMap((one) => (one ? `#${hashOf(derivedPassword(one, 'replication'))}` : []));
     return ['ACL', 'SETUSER', user, 'on', 'resetpass', ...logins, ...REPLICA_PERMISSIONS[this.context.settings.engine]];
   }
 
@@ -162,6 +157,24 @@ export class RoleChanger {
     const onRejection = ['CONFIG', 'SET', ON_REJECTION, onRejectionValue(skipsRejected)];
     // A stalled server may still have an older change in the socket of an earlier connection or agent process.
     const all = [['CLIENT', 'KILL', 'USER', LOCAL_USER, 'SKIPME', 'yes'], onRejection, ...commands];
-    void this.link.runAll(all, COMMAND_TIMEOUT_MS).then((isDone) => done(isDone ? 'done' : 'failed'));
+    const provesLoaded = commands.some(([name]) => name === 'REPLICAOF');
+    void this.link
+      .runAll(all, COMMAND_TIMEOUT_MS)
+      .then((isDone) => isDone && (!provesLoaded || this.endLoad()))
+      .then((isDone) => done(isDone ? 'done' : 'failed'));
+  }
+
+  /**
+   * Removes the permissions that the default user needs only to replay the append-only file. This cannot be part of the
+   * role change's pipeline, because a loading server refuses REPLICAOF but executes ACL SETUSER.
+   */
+  private async endLoad(): Promise<boolean> {
+    const connection = this.link.connectedSince;
+    // A new connection could reach a new process, which is loading again.
+    if (connection === undefined) return false;
+    if (connection === this.loadEndedOn) return true;
+    const isDone = await this.link.runAll([this.context.accounts.afterLoadCommand()], COMMAND_TIMEOUT_MS);
+    if (isDone) this.loadEndedOn = connection;
+    return isDone;
   }
 }

@@ -1,6 +1,4 @@
-import { randomUUID } from 'node:crypto';
 import { isIP } from 'node:net';
-import { join } from 'node:path';
 import {
   CONNECTION_TEST_TIMEOUT_MS,
   type ConnectionTest,
@@ -9,16 +7,16 @@ import {
 import { RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
 import { ask } from '../../../redis/connection.js';
 import { type Endpoint, formatAddress } from '../../../redis/endpoint.js';
-import { derivedPassword, TEST_AUTH } from '../../../redis/internal-users.js';
+import { derivedPassword, internalLogin, TEST_AUTH } from '../../../redis/internal-users.js';
 import { describe, type Outcome } from '../../../redis/outcome.js';
 import { reportedAddress } from '../../../redis/sentinel.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { AGENT_LIMITS } from '../connections/link.js';
-import { listedUsers, loginOf } from '../secrets/accounts.js';
+import { listedUsers } from '../secrets/accounts.js';
 import { readCertificate } from '../secrets/certificate.js';
 import { Passwords, readSecret } from '../secrets/passwords.js';
 import { certificateRequirements, dialsTls } from '../secrets/tls-store.js';
-import { UserPasswords } from '../secrets/user-passwords.js';
+import { type ListedUser, UserPasswords } from '../secrets/user-passwords.js';
 
 /**
  * Tests whether this pod can connect to each member's Service, to the master that each Sentinel reports, and to
@@ -36,11 +34,13 @@ export async function testConnections(settings: AgentSettings, services: readonl
   // uses a different one.
   const sentinelPort = SENTINEL_PORT;
   const tls = tlsOptions(settings);
+  const stored = Passwords.load(settings.passwordsDir, {});
+  const login = stored && internalLogin('agent', stored.used);
   const send = (endpoint: Endpoint, ...command: string[]) =>
     ask({ ...endpoint, tls }, command, CONNECTION_TEST_TIMEOUT_MS, AGENT_LIMITS);
   const ping = async (host: string, port: number) => resultOf(host, port, await send({ host, port }, 'PING'));
   const askSentinel = async (host: string): Promise<ConnectionTest> => {
-    const endpoint = { host, port: sentinelPort, ...loginOf(settings, 'agent', sentinelPassword(settings)) };
+    const endpoint = { host, port: sentinelPort, ...login };
     const outcome = await send(endpoint, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName);
     const master = outcome.kind === 'reply' ? reportedAddress(outcome.reply) : undefined;
     if (!master) return resultOf(host, sentinelPort, outcome);
@@ -72,11 +72,6 @@ function resultOf(host: string, port: number, outcome: Outcome): ConnectionTest 
   return { service, port, problem: hasReplied ? undefined : describe(outcome) };
 }
 
-function sentinelPassword({ passwordsDir, sentinelPassword: source }: AgentSettings): string | undefined {
-  if (source === 'none') return undefined;
-  return Passwords.load(passwordsDir, {}, source === 'same' ? 'passwords' : 'sentinel-passwords')?.used;
-}
-
 /**
  * Returns the TLS options for the connection tests. They verify the CA but not the host name, because a certificate
  * that the user supplies need not include the full name of every Service.
@@ -93,29 +88,28 @@ export function tlsOptions(settings: AgentSettings): Endpoint['tls'] {
  * @throws Error if a process neither accepts nor refuses a login, or if a new pod could not use a mounted Secret
  */
 export async function testPassword(settings: AgentSettings, password: string): Promise<PasswordTest> {
-  const { passwordFile, sentinelPassword, passwordsDir, usersDir = '' } = settings;
-  if (passwordFile === undefined) throw new Error('The topology has no password.');
-  const users = usersDir === '' ? [] : listedUsers(settings);
-  const files = [
-    passwordFile,
-    ...(typeof sentinelPassword === 'object' ? [sentinelPassword.file] : []),
-    ...users.map((user) => join(usersDir, user)),
-  ];
+  const { internalPasswordFile, passwordsDir } = settings;
+  const users = listedUsers(settings);
+  const files = [internalPasswordFile, ...users.map(({ file }) => file)];
   const mounted = files.map((file) => {
     const { value, fault } = readSecret(file);
     if (value === undefined) throw new Error(`A new pod could not use ${file}: ${fault}.`);
     return value;
   });
-  const stored = (['passwords', 'sentinel-passwords'] as const).map((name) => Passwords.load(passwordsDir, {}, name));
-  const userPasswords = new UserPasswords(passwordsDir, usersDir, users);
+  const stored = Passwords.load(passwordsDir, {});
+  const userPasswords = new UserPasswords(passwordsDir, users);
   return {
     acceptedFor: await acceptingUsers(settings, users, password),
-    isCurrent: mounted.includes(password) || stored.some((one) => one?.used === password),
-    isRotating: stored.some((one) => one?.accepted) || users.some((user) => userPasswords.hashesOf(user).length > 1),
+    isCurrent: mounted.includes(password) || stored?.used === password,
+    isRotating: stored?.accepted !== undefined || users.some(({ id }) => userPasswords.hashesOf(id).length > 1),
   };
 }
 
-async function acceptingUsers(settings: AgentSettings, users: readonly string[], password: string): Promise<string[]> {
+async function acceptingUsers(
+  settings: AgentSettings,
+  users: readonly ListedUser[],
+  password: string,
+): Promise<string[]> {
   const { local: host, hasServer, hasSentinel, serverPort, sentinelPort } = settings;
   const tls = tlsOptions(settings);
   const accepted = new Set<string>();
@@ -131,10 +125,10 @@ async function acceptingUsers(settings: AgentSettings, users: readonly string[],
       if (outcome.kind === 'denied' && outcome.message.startsWith('WRONGPASS')) return false;
       throw new Error(`The login on port ${port} could not be tested: ${describe(outcome)}.`);
     };
-    // The default user of an open Sentinel accepts every password.
-    const isOpen = port === sentinelPort && (await accepts('default', randomUUID()));
-    for (const user of isOpen ? users : ['default', ...users]) if (await accepts(user, password)) accepted.add(user);
-    if (settings.users && (await accepts('agent', derivedPassword(password, 'agent')))) accepted.add('agent');
+    const part = port === sentinelPort ? 'sentinel' : 'server';
+    for (const { name, parts } of users)
+      if (parts.includes(part) && (await accepts(name, password))) accepted.add(name);
+    if (await accepts('agent', derivedPassword(password, 'agent'))) accepted.add('agent');
   }
   return [...accepted];
 }

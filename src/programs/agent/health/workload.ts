@@ -9,7 +9,6 @@ import { Periodic } from '../common/periodic.js';
 import { Link } from '../connections/link.js';
 import { serverLink } from '../connections/server-connections.js';
 import type { TaskContext } from '../connections/task-context.js';
-import { listedUsers } from '../secrets/accounts.js';
 import { readRuntimeChanges } from '../settings/runtime-changes.js';
 import { errorEvent, event } from '../state/events.js';
 import { RejectedCommands } from './rejected-commands.js';
@@ -107,15 +106,21 @@ export class WorkloadMonitor {
   }
 
   private async readUsers(): Promise<void> {
-    const { settings, userPasswords } = this.context;
-    const outcome = settings.users && this.link && (await this.link.request(['ACL', 'LIST'], TEST_WRITE_TIMEOUT_MS));
+    const { userPasswords } = this.context;
+    const outcome = await this.link?.request(['ACL', 'LIST'], TEST_WRITE_TIMEOUT_MS);
     if (outcome?.kind !== 'reply' || !isList(outcome.reply)) return;
-    const users = outcome.reply.map((line) => String(line).split(' '));
+    // The agent itself removes `LOAD_SELECTOR`.
+    const users = outcome.reply.map((line) =>
+      String(line)
+        .replace(/ \(~\* [^)]*\)/, '')
+        .split(' '),
+    );
     // A migration from this topology revokes the write permissions. The advice to undo the change would lift that fence.
     const isMigrating = users.some(([, user]) => user?.startsWith(USER_PREFIX));
-    this.changedUsers = (isMigrating ? [] : listedUsers(settings)).flatMap((name) => {
+    const listed = isMigrating ? [] : userPasswords.users.filter(({ parts }) => parts.includes('server'));
+    this.changedUsers = listed.flatMap(({ id, name }) => {
       const rules = users.find(([, user]) => user === name)?.slice(2);
-      const change = this.changeOf(name, rules, userPasswords?.hashesOf(name) ?? []);
+      const change = this.changeOf(name, rules, userPasswords.hashesOf(id));
       return change ? { name, change } : [];
     });
   }
@@ -132,6 +137,8 @@ export class WorkloadMonitor {
     if (hashes.length === 0) return undefined;
     if (rules.includes('off')) return 'is disabled';
     if (!hashes.some((hash) => rules.includes(`#${hash}`))) return 'has another password';
+    // A mover that lifts its fence grants the same write permissions again, but with other rules.
+    if (/\+@write|-@write( -\S+)* \+/.test(permissions)) return undefined;
     return permissions === this.firstPermissions.get(name) ? undefined : 'has other permissions';
   }
 

@@ -91,8 +91,7 @@ export function createEndpoints(
       if (!agent) return { version: AGENT_STATUS_VERSION, conditions: conditionsOf({ unmet }), waiting: waiting.all() };
       const { observed, memory, decision } = agent;
       const { why, needs, waiting: server } = decision ?? {};
-      const password =
-        agent.tasks.passwordRotations.map((rotation) => rotation.status.text).join('; ') || 'no password';
+      const password = agent.tasks.passwordRotation.status.text;
       const facts = { ...factsOf(agent, volume), unmet };
       return {
         version: AGENT_STATUS_VERSION,

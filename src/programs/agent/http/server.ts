@@ -4,6 +4,7 @@ import { type AgentStatus, formatAgentStatus } from '../../../contract/agent-sta
 import { isSameSignature, signOrder, signSwitchover } from '../../../contract/order-signature.js';
 import { INCARNATION_PATH, MAX_ORDER_BYTES, type OrderReply, SIGNATURE_HEADER } from '../../../contract/receiving.js';
 import { SWITCHOVER_PATH } from '../../../contract/switchover.js';
+import { VERIFICATION_USER } from '../../../redis/internal-users.js';
 import { within } from '../../../redis/timer.js';
 import {
   type HttpExchange,
@@ -114,7 +115,7 @@ async function handleOrder(request: IncomingMessage, { driver, passwords }: Inca
   try {
     const { text, value } = await readJson(request);
     if (!isSignedOrder(text, String(request.headers[SIGNATURE_HEADER]), passwords)) {
-      return { status: 401, body: "The signature is invalid. Sign the request body with the topology's password." };
+      return { status: 401, body: 'The signature is invalid. Sign the request body with the internal password.' };
     }
     const order = parseOrder(value);
     const reply = await new Promise<OrderReply>((resolve) => driver.submit(order, resolve));
@@ -126,10 +127,10 @@ async function handleOrder(request: IncomingMessage, { driver, passwords }: Inca
 }
 
 /**
- * Whether the signature was made with the topology's password. During a password rotation, the sender may have either
+ * Whether the signature was made with the internal password. During a password rotation, the sender may have either
  * the old or the new one.
  */
-function isSignedOrder(body: string, signature: string, { used = '', accepted = used }: ActivePasswords): boolean {
+function isSignedOrder(body: string, signature: string, { used, accepted = used }: ActivePasswords): boolean {
   return [used, accepted].some((key) => isSameSignature(signature, signOrder(body, key)));
 }
 
@@ -141,8 +142,7 @@ async function serveSwitchover(request: IncomingMessage, endpoint?: SwitchoverEn
   try {
     const { text, value } = await readJson(request);
     if (!isSignedSwitchover(text, String(request.headers[SIGNATURE_HEADER]), endpoint)) {
-      const fix = "Check the Job's password. With ACL users, deploy the drill with the topology.";
-      return { status: 401, body: `The signature is invalid. ${fix}` };
+      return { status: 401, body: "The signature is invalid. Check the Job's password." };
     }
     return storeSwitchoverRequest(endpoint.settings.runDir, parseSwitchoverRequest(value))
       ? { status: 202, body: 'The result will appear in /status.' }
@@ -157,10 +157,8 @@ function isSignedSwitchover(
   signature: string,
   { settings, passwords, userPasswords }: SwitchoverEndpoint,
 ): boolean {
-  const { used = '', accepted = used } = passwords;
-  const drillUser = settings.users?.drillUser;
-  const ofDrill = drillUser === undefined ? [] : (userPasswords?.hashesOf(drillUser) ?? []);
-  const hashes = [hashOf(used), hashOf(accepted), ...ofDrill];
+  const { used, accepted = used } = passwords;
+  const hashes = [hashOf(used), hashOf(accepted), ...userPasswords.hashesOf(VERIFICATION_USER)];
   return hashes.some((hash) => isSameSignature(signature, signSwitchover(settings.topology, body, hash)));
 }
 

@@ -5,7 +5,7 @@ import type { RespQuery } from '../connections/resp-connection.js';
 import { sentinelEvents } from '../connections/subscription.js';
 import type { TaskContext } from '../connections/task-context.js';
 import { ExporterPasswords } from '../credentials/exporter-passwords.js';
-import { PasswordRotation, rotatablePasswords } from '../credentials/password-rotation.js';
+import { PasswordRotation } from '../credentials/password-rotation.js';
 import { UserPasswordRotation } from '../credentials/user-password-rotation.js';
 import { ExitWatch } from '../engine/exit-watch.js';
 import { SnapshotConversion } from '../engine/snapshot-conversion.js';
@@ -48,8 +48,8 @@ interface TaskDependencies {
 
 /** The rotations, monitors and repairs that run alongside the decision loop. Each pod has only those that it needs. */
 export class BackgroundTasks implements PeriodicTask {
-  /** The handlers for password changes, one for each distinct password of the topology. */
-  readonly passwordRotations: readonly PasswordRotation[];
+  /** Rotates the internal password. */
+  readonly passwordRotation: PasswordRotation;
   /** Puts renewed certificates into use. Undefined without TLS. */
   readonly renewal?: CertificateRenewal;
   /** Repairs a Sentinel that has stale votes or stale peers. Undefined in a pod without a Sentinel. */
@@ -63,25 +63,23 @@ export class BackgroundTasks implements PeriodicTask {
   /** Reads the server's memory, clients and traffic. Undefined in a pod without a server. */
   readonly workload?: WorkloadMonitor;
   /** Password rotation for users that have their own Secret. */
-  readonly userPasswordRotation?: UserPasswordRotation;
+  readonly userPasswordRotation: UserPasswordRotation;
   readonly settingsGuard: SettingsGuard;
   private readonly driver: Driver<RespQuery>;
   private readonly tasks: readonly PeriodicTask[];
 
   constructor(context: TaskContext, parts: TaskDependencies) {
-    const { settings, plan, tlsStore, userPasswords, passwords, sentinelPasswords, transport, log } = context;
+    const { settings, plan, tlsStore, userPasswords, passwords, transport, log } = context;
     const { driver, lifecycle, executor, sentinelOrders } = parts;
     const { redis, volume } = lifecycle;
     this.driver = driver;
-    this.passwordRotations = rotatablePasswords(context).map(
-      (password) => new PasswordRotation(context, password, sentinelOrders),
-    );
+    this.passwordRotation = new PasswordRotation(context, sentinelOrders);
     const requestRestartFor =
       (task: string): RequestRestart =>
       (reason, seenAt) =>
         driver.requestRestart(task, reason, seenAt);
     this.renewal = tlsStore && new CertificateRenewal(context, tlsStore, requestRestartFor('tls'));
-    this.userPasswordRotation = userPasswords && new UserPasswordRotation(context, userPasswords);
+    this.userPasswordRotation = new UserPasswordRotation(context, userPasswords);
     if (plan.hasSentinel)
       this.staleEntries = new StaleEntriesDriver(new LocalSentinelEntries(context, requestRestartFor('entries')));
     if (plan.hasServer) {
@@ -107,9 +105,9 @@ export class BackgroundTasks implements PeriodicTask {
     });
     const tasks: (PeriodicTask | undefined | false)[] = [
       sentinelEvents(context, () => driver.peers.expireNearest()),
-      ...this.passwordRotations,
+      this.passwordRotation,
       this.userPasswordRotation,
-      new ExporterPasswords(settings, passwords, sentinelPasswords, log),
+      new ExporterPasswords(settings, passwords, log),
       this.renewal,
       settings.gatewayPort !== undefined && new RelayAccessWriter(context),
       this.staleEntries,
@@ -135,8 +133,7 @@ export class BackgroundTasks implements PeriodicTask {
 
   /** The rotation state of each password, for the status report. */
   get passwordStates(): Readonly<Record<string, PasswordStatus>> {
-    const own = this.passwordRotations.map(({ of, status }) => [of, status] as const);
-    return { ...Object.fromEntries(own), ...this.userPasswordRotation?.states };
+    return { 'internal users': this.passwordRotation.status, ...this.userPasswordRotation.states };
   }
 
   tick(now: number): number {

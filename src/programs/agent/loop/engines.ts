@@ -4,6 +4,7 @@ import { withoutUnknown } from '../../../contract/engine/directives.js';
 import { SENTINEL_SOCKET_FILE } from '../../../contract/paths.js';
 import { SERVER_SOCKET_FILE } from '../../../contract/relay.js';
 import { versionIn } from '../../../contract/versions/version.js';
+import { internalLogin } from '../../../redis/internal-users.js';
 import type { AgentContext } from '../agent-context.js';
 import { REFUSE_READS } from '../clients/read-admission.js';
 import { commonAclRules } from '../clients/relay-access.js';
@@ -15,7 +16,6 @@ import { newLocalUser } from '../election/role-changer.js';
 import type { EngineContainer } from '../engine/container.js';
 import type { ServerStart } from '../engine/state-file.js';
 import { markSentinelCurrent } from '../peers/dns.js';
-import { loginOf } from '../secrets/accounts.js';
 import { ownName } from '../secrets/tls-store.js';
 import { busyReplyMs } from '../sentinel/decide/down-after.js';
 import type { Order, Substitute } from '../state/orders.js';
@@ -46,7 +46,7 @@ export class Engines {
     const template = await readFile(join(settings.configDir, 'redis.conf'), 'utf8');
     const pidFile = pidFilePath(settings.runDir);
     remove(pidFile);
-    const { password, userLines } = accounts.auth('server', passwords, commonAclRules(settings));
+    const { password, userLines } = accounts.serverAuth(commonAclRules(settings));
     const relay = { port: settings.redisPort, socket: join(settings.runDir, SERVER_SOCKET_FILE) };
     const config = redisConf({
       // The image may contain a different engine version than the manifest states.
@@ -62,7 +62,7 @@ export class Engines {
       // uses TLS would list it under both its name and its address.
       me: settings.tls ? ownName(settings) : plan.me,
       auth: { password, userLines: [...userLines, newLocalUser(settings.passwordsDir)] },
-      login: loginOf(settings, 'replication', passwords.used),
+      login: internalLogin('replication', passwords.used),
       tls: tlsStore?.config,
     });
     replaceFile(join(settings.runDir, 'redis.conf'), config);
@@ -86,7 +86,7 @@ export class Engines {
   async startSentinel({ do: _, ...state }: OrderOf<'start-sentinel'>): Promise<void> {
     const run = this.sentinel.waitingRun;
     if (!run) return;
-    const { settings, plan, passwords, sentinelPasswords, accounts, tlsStore } = this.context;
+    const { settings, plan, passwords, accounts, tlsStore } = this.context;
     const dir = join(settings.dataDir, 'sentinel');
     const config = sentinelConf({
       template: await readFile(join(settings.configDir, 'sentinel.conf'), 'utf8'),
@@ -100,9 +100,9 @@ export class Engines {
       servers: plan.servers,
       sentinels: plan.sentinels,
       sentinelIds: plan.sentinelIds,
-      auth: accounts.auth('sentinel', sentinelPasswords),
-      serverLogin: loginOf(settings, 'sentinel', passwords.used),
-      sentinelLogin: loginOf(settings, 'sentinel', sentinelPasswords.used),
+      auth: accounts.sentinelAuth(),
+      serverLogin: internalLogin('sentinel', passwords.used),
+      sentinelLogin: internalLogin('sentinel', passwords.used),
       tls: tlsStore?.config,
       ...state,
     });

@@ -181,7 +181,7 @@ export class AgentParts {
       },
       hosts: lower.map((address) => endpointOf(address, settings.peerPort).host),
       detectsNodeLoss: plan.detectNodeLoss,
-      passwords: () => [passwords.used ?? '', ...(passwords.accepted === undefined ? [] : [passwords.accepted])],
+      passwords: () => [passwords.used, ...(passwords.accepted === undefined ? [] : [passwords.accepted])],
       onReport: (report) => this.driver.reportReceived(report),
       onClosed: (ordinal) => this.driver.agentDisconnected(ordinal),
     });

@@ -83,7 +83,7 @@ export class Requirements {
 
   /** Tests the pod's Sentinel as soon as it runs. Resolves once it has passed. */
   async testSentinel(context: AgentContext): Promise<void> {
-    const { plan, settings, sentinelPasswords } = context;
+    const { plan, settings, passwords } = context;
     const link = new Link(sentinelLink(context, plan.nearest));
     let [accepted, ignored] = [0, 0];
     while (accepted < HELLO_RESULTS) {
@@ -92,7 +92,7 @@ export class Requirements {
         : undefined;
       if (result) [accepted, ignored] = result.isAccepted ? [accepted + 1, 0] : [0, ignored + 1];
       if (result?.isAccepted === false && ignored === HELLO_RESULTS) {
-        this.report({ hello: sentinelPasswords.redacted(result.reaction) });
+        this.report({ hello: passwords.redacted(result.reaction) });
         this.isSentinelTested = true;
       }
       if (ignored >= HELLO_RESULTS) await sleep(HELLO_REPEAT_MS);

@@ -1,7 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { KEPT_PASSWORDS_FILE } from '../../../contract/paths.js';
+import { derivedPassword } from '../../../redis/internal-users.js';
 import { createFile, readText, replaceFile } from '../common/files.js';
+import type { AgentSettings } from '../config/agent-settings.js';
 
 /** A password read from a mounted Secret, or the reason why it cannot be used. */
 export interface MountedPassword {
@@ -33,12 +36,8 @@ export function readSecret(path: string): MountedPassword {
   return value === '' ? { fault: "the Secret's value is empty. Set a password of at least one character" } : { value };
 }
 
-/** The message that is logged while the agent waits for the Secret. */
-export const NO_SECRET =
-  "the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes";
-
 /**
- * The password that this pod logs in with and, during a rotation, a second one that its server and Sentinel also
+ * The internal password that this pod derives its logins from and, during a rotation, a second one that its server and Sentinel also
  * accept.
  *
  * The pod's processes do not read the mounted Secret directly. The kubelet can update the Secret at any time, and the
@@ -46,23 +45,14 @@ export const NO_SECRET =
  * of the pod.
  */
 export class Passwords {
-  /** Returns an instance without a password, for when authentication is disabled. */
-  static none(): Passwords {
-    return new Passwords('', [undefined]);
-  }
-
   private constructor(
     private readonly path: string,
-    private current: readonly [used: string | undefined, accepted?: string],
+    private current: readonly [used: string, accepted?: string],
   ) {}
 
   /** Loads the stored passwords, or initializes them from the Secret. Returns undefined if neither is available. */
-  static load(
-    runDir: string,
-    secret: MountedPassword,
-    name: 'passwords' | 'sentinel-passwords' = 'passwords',
-  ): Passwords | undefined {
-    const path = join(runDir, name);
+  static load(passwordsDir: string, secret: MountedPassword): Passwords | undefined {
+    const path = join(passwordsDir, KEPT_PASSWORDS_FILE);
     const stored = readText(path);
     if (stored) return new Passwords(path, parse(stored));
     if (secret.value === undefined) return undefined;
@@ -71,8 +61,8 @@ export class Passwords {
     return new Passwords(path, parse(readText(path) ?? format([secret.value])));
   }
 
-  /** The password that this pod logs in with. Undefined if authentication is disabled. */
-  get used(): string | undefined {
+  /** The password that this pod logs in with. */
+  get used(): string {
     return this.current[0];
   }
 
@@ -90,9 +80,10 @@ export class Passwords {
     this.current = [used, accepted];
   }
 
-  /** Masks the passwords in a text, such as an error reply that quotes a command. */
+  /** Masks the Sentinels' passwords in a text, such as an error reply that quotes a command. */
   redacted(text: string): string {
-    return this.current.reduce<string>((rest, password) => (password ? rest.replaceAll(password, '***') : rest), text);
+    const passwords = this.current.flatMap((password) => (password ? derivedPassword(password, 'sentinel') : []));
+    return passwords.reduce((rest, password) => rest.replaceAll(password, '***'), text);
   }
 }
 
@@ -108,4 +99,14 @@ function parse(text: string): [string, string?] {
 /** The SHA-256 hash of a password. ACL rules contain only the hash, never the password. */
 export function hashOf(password: string): string {
   return createHash('sha256').update(password).digest('hex');
+}
+
+/**
+ * Returns the internal password for a subcommand. During a rotation, the Secret may hold a different one.
+ * @throws Error if the pod has none
+ */
+export function internalPassword({ passwordsDir, internalPasswordFile }: AgentSettings): string {
+  const passwords = Passwords.load(passwordsDir, readSecret(internalPasswordFile));
+  if (!passwords) throw new Error('The internal Secret has no valid password. Run status to see why.');
+  return passwords.used;
 }

@@ -1,9 +1,20 @@
 import { join } from 'node:path';
 import { readText, replaceFile } from '../common/files.js';
+import type { PasswordProcess } from '../state/observed-state.js';
 import { hashOf, readSecret } from './passwords.js';
 
+/** An ACL user whose password is in a mounted Secret. */
+export interface ListedUser {
+  /** The name of the password in logs and reports. It is the user's name, unless the Sentinels have their own password. */
+  readonly id: string;
+  readonly name: string;
+  readonly file: string;
+  /** The processes that accept this password. */
+  readonly parts: readonly PasswordProcess[];
+}
+
 export interface SecretReadResult {
-  readonly user: string;
+  readonly user: ListedUser;
   /** Whether the Secret contained a new password, which has now been stored. */
   readonly changed: boolean;
   /** The reason why the Secret's value cannot be used. The stored passwords remain valid. */
@@ -22,17 +33,20 @@ export class UserPasswords {
 
   constructor(
     passwordsDir: string,
-    /** The directory of the mounted Secrets, with one file per user. */
-    private readonly dir: string,
-    readonly users: readonly string[],
+    readonly users: readonly ListedUser[],
   ) {
     this.path = join(passwordsDir, 'user-passwords');
     this.stored = parseHashes(readText(this.path));
   }
 
+  /** Returns a user of the server or the Sentinel. Undefined if that user has no Secret of its own. */
+  find(part: PasswordProcess, name: string): ListedUser | undefined {
+    return this.users.find((user) => user.name === name && user.parts.includes(part));
+  }
+
   /** The hashes of a user's passwords, newest first. Empty if the user has never had a valid password. */
-  hashesOf(user: string): readonly string[] {
-    return this.stored[user] ?? [];
+  hashesOf(id: string): readonly string[] {
+    return this.stored[id] ?? [];
   }
 
   /**
@@ -42,12 +56,12 @@ export class UserPasswords {
   refresh(): SecretReadResult[] {
     const next: Record<string, readonly string[]> = { ...this.stored };
     const results = this.users.map((user): SecretReadResult => {
-      const { value, missing, fault } = readSecret(join(this.dir, user));
+      const { value, missing, fault } = readSecret(user.file);
       if (value === undefined) return { user, changed: false, fault: missing ? 'its key is not in the Secret' : fault };
-      const [newest] = this.hashesOf(user);
+      const [newest] = this.hashesOf(user.id);
       const hash = hashOf(value);
       if (hash === newest) return { user, changed: false };
-      next[user] = newest === undefined ? [hash] : [hash, newest];
+      next[user.id] = newest === undefined ? [hash] : [hash, newest];
       return { user, changed: true };
     });
     if (results.some(({ changed }) => changed)) {

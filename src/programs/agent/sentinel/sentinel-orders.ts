@@ -1,9 +1,9 @@
+import { derivedPassword } from '../../../redis/internal-users.js';
 import { isList } from '../../../redis/outcome.js';
 import { reportedAddress } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
 import type { MutableSentinelState } from '../connections/drive/transport.js';
 import { RESTART_CLAIM, type SentinelConnections } from '../connections/sentinel-connections.js';
-import { loginOf } from '../secrets/accounts.js';
 import type { MemberAddress } from '../state/observed-state.js';
 
 /** The timeout for commands that make a Sentinel save its configuration file. */
@@ -62,13 +62,8 @@ export class SentinelOrders {
    * passwords are unchanged.
    */
   reconnect(): void {
-    const { settings, plan, passwords, sentinelPasswords } = this.context;
-    const login = (password?: string) => loginOf(settings, 'sentinel', password).password ?? '';
-    // One command resets the connections to the Sentinels, and the other those to the servers. An empty password means
-    // none.
-    const toSentinels = ['SENTINEL', 'CONFIG', 'SET', 'sentinel-pass', login(sentinelPasswords.used)];
-    const toServers = ['SENTINEL', 'SET', settings.masterName, 'auth-pass', login(passwords.used)];
-    void this.sentinels.link(plan.nearest)?.runAll([toSentinels, toServers]);
+    const { settings, plan, passwords } = this.context;
+    void this.sentinels.link(plan.nearest)?.runAll(sentinelLoginCommands(settings.masterName, passwords.used));
   }
 
   private askForLeader(epoch: number, id: string, order: number): void {
@@ -106,4 +101,13 @@ export class SentinelOrders {
     const message = [...from, masterName, memberNames.like(reported, master), redisPort, epoch].join(',');
     await link?.request(['PUBLISH', '__sentinel__:hello', message], ANNOUNCE_TIMEOUT_MS);
   }
+}
+
+/** Returns the commands that set a Sentinel's password for the other Sentinels, and for the servers. */
+export function sentinelLoginCommands(masterName: string, internalPassword: string): string[][] {
+  const password = derivedPassword(internalPassword, 'sentinel');
+  return [
+    ['SENTINEL', 'CONFIG', 'SET', 'sentinel-pass', password],
+    ['SENTINEL', 'SET', masterName, 'auth-pass', password],
+  ];
 }

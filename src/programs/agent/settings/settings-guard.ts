@@ -3,12 +3,12 @@ import { appendFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ChangedSetting, SettingChange } from '../../../contract/agent-status.js';
 import { EVENT_WINDOW_SECONDS } from '../../../contract/conditions.js';
+import { internalLogin } from '../../../redis/internal-users.js';
 import { fieldsOf } from '../../../redis/sentinel.js';
 import { Periodic } from '../common/periodic.js';
 import { quoted, readSentinelConf } from '../config/config-files.js';
 import type { Link } from '../connections/link.js';
 import type { TaskContext } from '../connections/task-context.js';
-import { loginOf } from '../secrets/accounts.js';
 import { type AgentEvent, errorEvent, event } from '../state/events.js';
 import type { RequestRestart } from '../state/observed-state.js';
 import {
@@ -150,7 +150,7 @@ export class SettingsGuard {
   private async checkSentinelLogin(link: Link): Promise<void> {
     const { settings, passwords } = this.context;
     const text = await readFile(join(settings.dataDir, 'sentinel', 'sentinel.conf'), 'utf8');
-    const logins = [passwords.used, passwords.accepted].map((one) => loginOf(settings, 'sentinel', one));
+    const logins = [passwords.used, passwords.accepted ?? passwords.used].map((one) => internalLogin('sentinel', one));
     for (const part of ['user', 'password'] as const) {
       const setting = part === 'user' ? 'auth-user' : 'auth-pass';
       const [, found = ''] = new RegExp(`^sentinel ${setting} \\S+ (.*)$`, 'm').exec(text) ?? [];

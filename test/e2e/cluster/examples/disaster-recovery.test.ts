@@ -40,6 +40,7 @@ const toEast = () => shell.must(example('docs/disaster-recovery.md', '--from-con
 beforeAll(async () => {
   [east, west] = await Promise.all([prepare('east', TOPOLOGY), prepare('west', TOPOLOGY)]);
   shell = new Shell(east.kubectl.namespace, {}, { east: east.kubectl.namespace, west: west.kubectl.namespace });
+  await Promise.all([east.createInternalSecret(), west.createInternalSecret()]);
   await apply('east', standbyOf(west));
   await apply('west', standbyOf(east));
   await Promise.all([east.ready(120), west.ready(120)]);

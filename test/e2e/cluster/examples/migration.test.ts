@@ -136,7 +136,8 @@ it('a cutover is forced after the source has restarted, and the topology then mo
   await shell.must(example('docs/migration.md', 'cache --force'), CONFIRMED);
   await expectMoved(shell);
 
-  const source = 'migrateFrom: { sentinels: { hosts: ["cache-sentinel:26379"] }, password: { name: redis } }';
+  const source =
+    'migrateFrom: { sentinels: { hosts: ["cache-sentinel:26379"] }, user: "cli:admin", password: { name: cache-internal-auth } }';
   shell.write({ 'charts/cache.yaml': TOPOLOGY, 'charts/shop.yaml': TOPOLOGY + source });
   await shell.must(`${APPLY} && kubectl delete deployment,networkpolicy cache-mover`);
   await shell.must(AWAIT_SERVERS);

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
-import { clientLabels, selector } from '../../../../src/contract/names.js';
+import { clientLabels, OWNER_KEY, selector } from '../../../../src/contract/names.js';
+import { ADMIN_USER, derivedPassword } from '../../../../src/redis/internal-users.js';
 import { deviations, type Expectation } from '../../../support/load/observation.js';
 import { ClientPod } from './client-pod.js';
 import { namespaceOf } from './environment.js';
@@ -60,6 +61,7 @@ export class Deployment {
         { apiVersion: 'v1', kind: 'Secret', metadata: { name: secret.name }, stringData } as KubeObject,
       ]);
     }
+    if (!manifest.internalSecret.isGenerated) await deployment.createInternalSecret();
     await deployment.issueCertificate();
     return deployment;
   }
@@ -156,7 +158,7 @@ export class Deployment {
   }
 
   /**
-   * Runs a shell script, which can call `cli` from cli.sh, in an engine's container. The password is sent on stdin,
+   * Runs a shell script, which can call `cli` from cli.sh, as the administrator in an engine's container. The password is sent on stdin,
    * because that container does not have it.
    */
   async script(
@@ -166,8 +168,19 @@ export class Deployment {
     args: readonly string[],
     timeout?: number,
   ): Promise<string> {
-    const stdin = `PASSWORD='${(await this.password()).replaceAll("'", "'\\''")}'\n${CLI}${script}`;
+    const stdin = `PASSWORD=${await this.adminPassword()}\n${CLI}${script}`;
     return this.kubectl.exec(pod, part, ['sh', '-s', '--', ...args], { stdin, timeout });
+  }
+
+  /** Creates the internal Secret with the same passwords in every namespace, as two sites need it. */
+  async createInternalSecret(): Promise<void> {
+    const stringData = {
+      password: `${PASSWORD}-internal`,
+      verification: `${PASSWORD}-of-verification`,
+      [OWNER_KEY]: this.manifest.name,
+    };
+    const metadata = { name: this.manifest.internalSecret.name };
+    await this.kubectl.create([{ apiVersion: 'v1', kind: 'Secret', metadata, stringData } as KubeObject]);
   }
 
   /** Returns the version that a running server's executable reports. A stand-in's differs from its image tag. */
@@ -182,12 +195,10 @@ export class Deployment {
     throw new Error(`'${command.join(' ')}' failed in every server pod of ${this.manifest.name}`);
   }
 
-  /** Returns the current password from the Secret, or an empty string. */
-  private async password(): Promise<string> {
-    const { secret } = this.manifest;
-    if (!secret) return '';
-    const { data } = await this.kubectl.get<Secret>('secret', secret.name);
-    return Buffer.from(data[secret.key] ?? '', 'base64').toString();
+  /** Returns the administrator's current password. */
+  private async adminPassword(): Promise<string> {
+    const { data } = await this.kubectl.get<Secret>('secret', this.manifest.internalSecret.name);
+    return derivedPassword(Buffer.from(data.password ?? '', 'base64').toString(), ADMIN_USER);
   }
 
   pod(name: string): Promise<Pod> {

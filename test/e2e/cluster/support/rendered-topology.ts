@@ -102,12 +102,20 @@ export class RenderedTopology {
   /** The Secret and key of the topology's password. Undefined if there is no password. */
   get secret(): { readonly name: string; readonly key: string } | undefined {
     if (this.setting('PASSWORD_FILE') === 'none') return undefined;
-    const volumes = (this.servers.spec.template.spec.volumes ?? []).filter(({ name }) => name !== 'tls');
+    const volumes = (this.servers.spec.template.spec.volumes ?? []).filter(
+      ({ name }) => name !== 'tls' && name !== 'internal-auth',
+    );
     const name = this.the(
       volumes.flatMap((volume) => volume.secret?.secretName ?? []),
       'Secret among the volumes',
     );
     return { name, key: 'password' };
+  }
+
+  /** The Secret with the internal password, and whether a Job generates it. */
+  get internalSecret(): { readonly name: string; readonly isGenerated: boolean } {
+    const secret = this.servers.spec.template.spec.volumes?.find(({ name }) => name === 'internal-auth')?.secret;
+    return { name: secret?.secretName ?? '', isGenerated: !secret?.optional };
   }
 
   /** The Secret's keys for the topology's password and for the users' passwords. */

@@ -23,7 +23,7 @@ export async function installMover(folder: string, { endpoints }: Rehearsal, sou
     TOPOLOGY_SERVER_PORT: `${endpoints.serverPort}`,
     TOPOLOGY_SENTINELS: at(endpoints.sentinelPort),
     TOPOLOGY_MASTER_NAME: endpoints.masterName,
-    ...(endpoints.password !== undefined && { TOPOLOGY_PASSWORD_FILE: write('topology', endpoints.password) }),
+    TOPOLOGY_PASSWORD_FILE: write('topology', endpoints.internalPassword),
     EXTERNAL_SERVER: `${source.host}:${source.port}`,
     ...(source.password !== undefined && { EXTERNAL_PASSWORD_FILE: write('external', source.password) }),
   };

@@ -10,9 +10,10 @@ import type { MoverOptions } from '../../../../src/programs/mover/roles.js';
 import { SideConnection } from '../../../../src/programs/mover/side.js';
 import { query } from '../../../../src/redis/client.js';
 import type { Endpoint } from '../../../../src/redis/endpoint.js';
-import { derivedPassword } from '../../../../src/redis/internal-users.js';
+import { internalLogin } from '../../../../src/redis/internal-users.js';
 import type { Reply } from '../../../../src/redis/outcome.js';
 import { RECEIVING, untilPhase } from '../../../support/feeder-client.js';
+import { asAdmin, feederSettings } from '../../../support/logins.js';
 import { rehearsed } from '../../topology/support/rehearsed.js';
 import { PlainServer, PROGRAMS, type Program } from './plain-server.js';
 
@@ -48,24 +49,23 @@ export async function receivingTopology(
   return rehearsal;
 }
 
-export function plainSide(name: string, { endpoint: { host, port, password } }: Reachable): SideConnection {
+export function plainSide(name: string, { endpoint: { host, port, user, password } }: Reachable): SideConnection {
   return new SideConnection({
     name,
     sentinels: [],
     masterName: '',
     server: { host, port },
-    login: () => ({ password }),
+    login: () => ({ user, password }),
   });
 }
 
-/** @param mainPassword the password of a topology with ACL users, from which the mover derives its own */
 export function topologySide(
   name: string,
   { endpoints }: Rehearsal,
-  mainPassword?: string,
+  login = endpoints.adminOf(),
   serverPort?: number,
 ): SideConnection {
-  const { masterName, sentinels, server } = discoveryOf(endpoints, 2000, ownLogin(mainPassword));
+  const { masterName, sentinels, server } = discoveryOf(endpoints, 2000, login);
   const { user, password, tls } = server('', 0);
   return new SideConnection({
     name,
@@ -76,14 +76,9 @@ export function topologySide(
   });
 }
 
-function ownLogin(mainPassword?: string) {
-  return mainPassword === undefined ? {} : { user: 'mover', password: derivedPassword(mainPassword, 'mover') };
-}
-
 /** A client of one server of a topology. */
-export function podOf({ view, endpoints }: Rehearsal, pod = 'cache-0'): Client & Reachable {
-  const endpoint = discoveryOf(endpoints, 2000).server(endpoints.addressOf(pod), endpoints.serverPort);
-  return { endpoint, ask: (...command) => view.redis(pod, ...command) };
+export function podOf(rehearsal: Rehearsal, pod = 'cache-0'): Client & Reachable {
+  return { endpoint: asAdmin(rehearsal, pod), ask: (...command) => rehearsal.view.redis(pod, ...command) };
 }
 
 export function acceptsWrites(client: Client): Promise<boolean> {
@@ -105,33 +100,21 @@ export class RunningMover {
   readonly events: MoverEvent[] = [];
   private readonly log = (event: MoverEvent) => void this.events.push(event);
 
-  constructor(
-    rehearsal: Rehearsal,
-    external: Reachable | SideConnection,
-    direction: 'from' | 'to' = 'from',
-    mainPassword?: string,
-  ) {
+  constructor(rehearsal: Rehearsal, external: Reachable | SideConnection, direction: 'from' | 'to' = 'from') {
     const { endpoints } = rehearsal;
     const [externalName, topologyName] = direction === 'from' ? ['source', 'target'] : ['target', 'source'];
-    const { server } = discoveryOf(endpoints, 2000, ownLogin(mainPassword));
-    const hosts = endpoints.servers.map((pod) => endpoints.addressOf(pod));
     const options: MoverOptions = {
       migration: { direction, external: 'external.example.com' },
       sides: {
-        topology: topologySide(topologyName, rehearsal, mainPassword, endpoints.serverPort),
+        topology: topologySide(
+          topologyName,
+          rehearsal,
+          internalLogin('mover', endpoints.internalPassword),
+          endpoints.serverPort,
+        ),
         external: external instanceof SideConnection ? external : plainSide(externalName, external),
       },
-      topology: {
-        agents: hosts.map((host) => ({ host, port: endpoints.agentPort })),
-        servers: hosts.map((host) => server(host, endpoints.serverPort)),
-        password: mainPassword ?? endpoints.password,
-      },
-      host: '127.0.0.1',
-      feed: {
-        port: 0,
-        host: '127.0.0.1',
-        password: mainPassword === undefined ? endpoints.password : derivedPassword(mainPassword, 'replication'),
-      },
+      ...feederSettings(rehearsal),
     };
     this.mover = new Mover(options, this.log);
     onTestFinished(() => this.mover.stop());

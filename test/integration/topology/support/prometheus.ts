@@ -7,6 +7,7 @@ import { stringify } from 'yaml';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { RuleGroup } from '../../../../src/constructs/kube/objects.js';
 import { EXPORTER_PORT, GATEWAY_PORT, PROXY_STATUS_PORT } from '../../../../src/contract/ports.js';
+import { derivedPassword } from '../../../../src/redis/internal-users.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
 import { own } from '../../../support/own-processes.js';
 import { programOf } from '../../../unit/constructs/metrics/support/programs.js';
@@ -144,7 +145,9 @@ export class RehearsedPrometheus {
     const { endpoints } = this.rehearsal;
     const flags = [
       `-redis.addr=redis://${endpoints.addressOf(pod)}:${endpoints.serverPort}`,
-      `-redis.password-file=${this.rehearsal.container(pod, 'agent').plan.env.EXPORTER_PASSWORDS}`,
+      // Debian's exporter cannot look up a user's password in the file.
+      '-redis.user=exporter',
+      `-redis.password=${derivedPassword(endpoints.internalPassword, 'exporter')}`,
       `-web.listen-address=${endpoints.addressOf(pod)}:${EXPORTER_PORT}`,
     ];
     return own(spawn(EXPORTER as string, flags, { stdio: 'ignore' }));

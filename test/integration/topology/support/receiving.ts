@@ -3,6 +3,7 @@ import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
 import type { EngineKind } from '../../../../src/contract/engine/engine.js';
 import { keysIn, parseInfo } from '../../../../src/redis/info.js';
+import { derivedPassword } from '../../../../src/redis/internal-users.js';
 import { RECEIVING, sendOrder, untilPhase } from '../../../support/feeder-client.js';
 import { PlainServer, PROGRAMS, type Program } from '../../mover/support/plain-server.js';
 import { type AgentContext, rehearsed } from './rehearsed.js';
@@ -23,7 +24,14 @@ export async function startFeeder(
   config: readonly string[] = [],
   engine: EngineKind = 'redis',
 ): Promise<PlainServer> {
-  const options = { password: endpoints.password, config: ['--repl-ping-replica-period', '3600', ...config] };
+  const user = [
+    '--user',
+    'replication',
+    'on',
+    `>${derivedPassword(endpoints.internalPassword, 'replication')}`,
+    '+@all',
+  ];
+  const options = { password: 'feeder', config: ['--repl-ping-replica-period', '3600', ...user, ...config] };
   const feeder = await PlainServer.start(PROGRAMS.find(({ name }) => name.startsWith(engine)) as Program, options);
   onTestFinished(() => feeder.remove());
   return feeder;

@@ -10,7 +10,7 @@ import { closeAfterTest } from '../../../support/test-cleanup.js';
 export interface AgentContext extends RehearsalOptions {
   /** Overrides for environment variables that the manifest sets. */
   readonly environment?: Readonly<Record<string, string>>;
-  /** The data of the Secret `cache-auth`. */
+  /** The data of the Secret `cache-auth`. The keys `internal` and `verification` go into `cache-internal-auth`. */
   readonly secret?: Readonly<Record<string, string>>;
   /** Code that replaces `agent.cjs`. */
   readonly agent?: string;
@@ -45,9 +45,19 @@ export async function healthyRehearsal(props?: RedisSentinelProps, testContext?:
   return { rehearsal, master: await rehearsal.healthy() };
 }
 
-export function withSecret(objects: KubeObject[], stringData: Readonly<Record<string, string>>): KubeObject[] {
-  const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'cache-auth' }, stringData };
-  return [...objects.filter(({ kind }) => kind !== 'Secret'), secret];
+export function withSecret(objects: KubeObject[], data: Readonly<Record<string, string>>): KubeObject[] {
+  const { internal, verification = 'of the verification', ...ofApplications } = data;
+  const secret = (name: string, stringData: object) => ({
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name },
+    stringData,
+  });
+  return [
+    ...objects.filter(({ kind }) => kind !== 'Secret'),
+    secret('cache-auth', ofApplications),
+    ...(internal === undefined ? [] : [secret('cache-internal-auth', { password: internal, verification })]),
+  ];
 }
 
 function withEnvironment(object: KubeObject, environment: Readonly<Record<string, string>>): KubeObject {

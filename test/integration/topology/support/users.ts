@@ -7,8 +7,10 @@ import { derivedPassword, type InternalUser } from '../../../../src/redis/intern
 import type { Outcome } from '../../../../src/redis/outcome.js';
 import { type AgentContext, healthyRehearsal } from './rehearsed.js';
 
+/** The internal password. */
 export const TOPOLOGY = String.raw`topology's "own" # \a $HOME →`;
 export const SHOP = String.raw`shop's "own" >b ~* +@all \n`;
+const DEFAULT = 'the default user’s own';
 const VERIFICATION = 'verification’s own';
 
 export const USERS: readonly ApplicationUser[] = [
@@ -16,7 +18,13 @@ export const USERS: readonly ApplicationUser[] = [
   { name: 'report', keys: ['%R~shop:*'], commands: ['+@read', '-@dangerous', '+ping', '+role'] },
 ];
 
-export const SECRET = { password: TOPOLOGY, shop: SHOP, report: 'report’s own', verification: VERIFICATION };
+export const SECRET = {
+  password: DEFAULT,
+  internal: TOPOLOGY,
+  shop: SHOP,
+  report: 'report’s own',
+  verification: VERIFICATION,
+};
 
 /** Starts a topology with ACL users, whose verification includes a switchover drill. */
 export const startWithUsers = (props: RedisSentinelProps = {}, testContext: AgentContext = {}) =>
@@ -27,10 +35,10 @@ export const startWithUsers = (props: RedisSentinelProps = {}, testContext: Agen
 
 export type UserName = InternalUser | 'shop' | 'report' | 'verification' | 'default' | 'nobody';
 
-/** Returns a user's credentials. `nobody` has none, and `default` uses the topology's password. */
+/** Returns a user's credentials. `nobody` has none. */
 export function loginOf(who: UserName): { user?: string; password?: string } {
   if (who === 'nobody') return {};
-  if (who === 'default') return { password: TOPOLOGY };
+  if (who === 'default') return { password: DEFAULT };
   if (who === 'shop' || who === 'report' || who === 'verification') return { user: who, password: SECRET[who] };
   return { user: who, password: derivedPassword(TOPOLOGY, who) };
 }

@@ -63,8 +63,9 @@ export const CASES: readonly Case[] = [
     /reads and writes stop .* 2 remaining .* 4 to 12 s each/,
   ],
   ['TLS for clients', tls('internal'), tls('prefer'), 'topology', 'change', /TLS: stage 3 of 4/],
-  ['users in one step', '', `${USERS} }`, 'topology', 'danger', /ACL users: stage 3 of 3 .* skips a stage/],
-  ['users in steps', '', `${USERS}, defaultUser: used }`, 'topology', 'change', /ACL users: stage 1 of 3/],
+  ['users in one step', '', `${USERS} }`, 'clients', 'danger', /logins fail until the master's pod is replaced/],
+  ['users in steps', `${USERS}, defaultUser: used }`, `${USERS} }`, 'clients', 'change', /default user is disabled/],
+  ['another internal Secret', '', 'internalSecret: mine', 'topology', 'change', /from the Secret mine instead of/],
   ['no password', '', 'auth: none', 'topology', 'danger', /require no password/],
   [
     'no password for Sentinels',

@@ -125,12 +125,6 @@ const REFUSED: readonly Refused[] = [
     says: /already holds the topology's own password/,
   },
   {
-    fault: 'a user with the verification’s password',
-    props: withUsers({ name: 'shop', secret: { key: 'verification' } }),
-    path: ['auth', 'users', 0, 'secret'],
-    says: /already holds the verification Job's password/,
-  },
-  {
     fault: 'a user named after the Secret key of the topology',
     props: withUsers({ name: 'password' }),
     path: ['auth', 'users', 0, 'name'],

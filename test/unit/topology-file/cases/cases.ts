@@ -23,6 +23,8 @@ const SCRAPED = {
   exporter: '/redis_exporter',
   monitor: ['/metrics 30s', '/metrics 30s', '/scrape 30s'],
 };
+/** Without a password, the endpoint for the Sentinel's metrics is off, because it could list the keys. */
+const SCRAPED_OPEN = { ...SCRAPED, monitor: SCRAPED.monitor.slice(0, 2) };
 const MASTER = 'access: { master: true }\n';
 /** The expected result for a master Service with the default proxies. */
 const PROXIED = { port: 'master', proxies: 2 };
@@ -31,9 +33,9 @@ const proxied = ({ all }: Inspection) => ({
   proxies: all('Deployment')[0]?.spec.replicas,
 });
 
-const open = ({ env, servers }: Inspection) => ({
+const open = ({ env, secrets }: Inspection) => ({
   file: env.PASSWORD_FILE,
-  secrets: servers.spec.template.spec.volumes.filter(({ secret }: { secret?: object }) => secret).length,
+  secrets: secrets.length,
 });
 const OPEN = { file: 'none', secrets: 0 };
 
@@ -46,7 +48,7 @@ persistence: none
 masterName: redis-master
 ${EXPORTER}`,
     found: (look) => ({ ...open(look), ...scraped(look), name: look.env.MASTER_NAME, kept: look.env.PERSISTENT }),
-    expected: { ...OPEN, ...SCRAPED, name: 'redis-master', kept: 'no' },
+    expected: { ...OPEN, ...SCRAPED_OPEN, name: 'redis-master', kept: 'no' },
   },
   C03: {
     asked: 'as C01, with resources of all containers',
@@ -75,7 +77,7 @@ auth: none
 persistence: { storageClass: local-path }
 ${EXPORTER}`,
     found: (look) => ({ ...open(look), ...scraped(look), class: look.claim.spec.storageClassName }),
-    expected: { ...OPEN, ...SCRAPED, class: 'local-path' },
+    expected: { ...OPEN, ...SCRAPED_OPEN, class: 'local-path' },
   },
   C06: {
     asked: 'bitnami/redis: storageClass=ceph-block, no password, masterSet, sentinel.resources with a CPU limit',
@@ -91,7 +93,7 @@ ${EXPORTER}`,
       look.env.MASTER_NAME,
       scraped(look),
     ],
-    expected: [{ cpu: '100m', memory: '128Mi' }, 'ceph-block', 'main', SCRAPED],
+    expected: [{ cpu: '100m', memory: '128Mi' }, 'ceph-block', 'main', SCRAPED_OPEN],
   },
   C08: {
     asked: 'bitnami/redis: existingSecret with key, masterSet=local, resources, 50Gi, Sentinels by NodePort',
@@ -217,7 +219,7 @@ ${EXPORTER}`,
       [`maxmemory ${3 * 2 ** 30}`, 'appendonly yes'],
       'gp3',
       // The gateway serves metrics too.
-      { ...SCRAPED, monitor: ['/metrics 30s', ...SCRAPED.monitor] },
+      { ...SCRAPED, monitor: ['/metrics 30s', ...SCRAPED_OPEN.monitor] },
       ['LoadBalancer', 'tailscale', { 'tailscale.com/expose': 'true' }],
     ],
   },
@@ -546,7 +548,7 @@ ${EXPORTER}${MASTER}`,
       scraped(look),
       proxied(look),
     ],
-    expected: [{ pool: 'data' }, 'redis', 'nvme', SCRAPED, PROXIED],
+    expected: [{ pool: 'data' }, 'redis', 'nvme', SCRAPED_OPEN, PROXIED],
   },
   C51: {
     asked:

@@ -1,6 +1,6 @@
 import { topologyManifest } from '../../../../src/cli/shared/manifests.js';
 import { parseTopology } from '../../../../src/topology-file/load.js';
-import type { PlainObject } from '../../constructs/synth.js';
+import { isForInternalSecret, type PlainObject } from '../../constructs/synth.js';
 
 /** Shortcuts to the parts of a manifest that the cases check. */
 export interface Inspection {
@@ -22,13 +22,14 @@ export interface Inspection {
   readonly policy: PlainObject;
   /** The external Service of pod 0, if any. */
   readonly externalService: PlainObject;
-  /** The mounted Secrets, as `name/key`. */
+  /** The mounted Secrets except the internal one, as `name/key`. */
   readonly secrets: readonly string[];
 }
 
 export function inspect(topology: string): Inspection {
   const { objects } = topologyManifest(parseTopology('cache.yaml', topology));
-  const all = (kind: string) => objects.filter((object) => object.kind === kind) as PlainObject[];
+  const all = (kind: string) =>
+    objects.filter((object) => object.kind === kind && !isForInternalSecret(object)) as PlainObject[];
   const [servers, separate] = all('StatefulSet');
   const pod = servers.spec.template.spec;
   const agent = pod.initContainers[0];
@@ -45,8 +46,8 @@ export function inspect(topology: string): Inspection {
     conf: config.data['redis.conf'].trimEnd().split('\n'),
     policy: all('NetworkPolicy')[0],
     externalService: all('Service').find(({ metadata }) => metadata.name.endsWith('-0-external')),
-    secrets: pod.volumes.flatMap(({ secret }: PlainObject) =>
-      secret ? [`${secret.secretName}/${secret.items[0].key}`] : [],
+    secrets: pod.volumes.flatMap(({ name, secret }: PlainObject) =>
+      secret && name !== 'internal-auth' ? [`${secret.secretName}/${secret.items[0].key}`] : [],
     ),
   };
 }

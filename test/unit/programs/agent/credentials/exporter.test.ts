@@ -9,6 +9,7 @@ import {
 } from '../../../../../src/programs/agent/credentials/exporter-passwords.js';
 import { Passwords } from '../../../../../src/programs/agent/secrets/passwords.js';
 import { type AgentEvent, formatEvent } from '../../../../../src/programs/agent/state/events.js';
+import { derivedPassword } from '../../../../../src/redis/internal-users.js';
 import { freshAddress } from '../../../../support/agent/addresses.js';
 import { temporary } from '../../../../support/agent/engine.js';
 import { environment } from '../../../../support/agent/environment.js';
@@ -52,30 +53,28 @@ describe('the password file of the exporter', () => {
 
   it('is kept across an agent restart', () => {
     const { settings, passwords, read, log } = stage();
-    new ExporterPasswords(settings, passwords, passwords, log).tick(0);
+    new ExporterPasswords(settings, passwords, log).tick(0);
     prepareExporter(settings, log);
-    expect(Object.values(read())).toEqual(['old "quoted"', 'old "quoted"']);
+    expect(Object.values(read())).toEqual(Array(2).fill(derivedPassword('old "quoted"', 'exporter')));
   });
 
-  it('is keyed by the target addresses, and omits targets without a password', () => {
+  it('is keyed by the user and the target addresses', () => {
     const { settings, passwords, read, log, local } = stage();
-    new ExporterPasswords(settings, passwords, passwords, log).tick(0);
-    expect(Object.keys(read())).toEqual([`redis://${local}:6379`, `redis://${local}:26379`]);
-    new ExporterPasswords(settings, passwords, Passwords.none(), log).tick(0);
-    expect(Object.keys(read())).toEqual([`redis://${local}:6379`]);
+    new ExporterPasswords(settings, passwords, log).tick(0);
+    expect(Object.keys(read())).toEqual([`redis://exporter@${local}:6379`, `redis://exporter@${local}:26379`]);
   });
 
   it('is reloaded only after a change', async () => {
     const { settings, passwords, read, log, local } = stage();
     const asked = await exporter(local);
-    const told = new ExporterPasswords(settings, passwords, passwords, log);
+    const told = new ExporterPasswords(settings, passwords, log);
     told.tick(0);
     await until(() => told.tick(0) === Infinity, 'the exporter is told');
     expect(asked).toEqual(['GET /-/reload']);
     expect(told.tick(60_000)).toBe(Infinity);
     passwords.activate('new', 'old "quoted"');
     told.tick(120_000);
-    expect(Object.values(read())).toEqual(['new', 'new']);
+    expect(Object.values(read())).toEqual(Array(2).fill(derivedPassword('new', 'exporter')));
     await until(() => told.tick(120_000) === Infinity, 'the exporter is told of the change');
     expect(asked).toHaveLength(2);
   });
@@ -83,7 +82,7 @@ describe('the password file of the exporter', () => {
   it('has its reload retried once a second while the exporter is down or fails', async () => {
     const { settings, passwords, log, local } = stage();
     let now = 0;
-    const told = new ExporterPasswords(settings, passwords, passwords, log);
+    const told = new ExporterPasswords(settings, passwords, log);
     expect(told.tick(now)).toBe(1000);
     expect(told.tick(500)).toBe(1000);
     let status = 500;
@@ -99,7 +98,7 @@ describe('the password file of the exporter', () => {
 
   it('is written again after a write error', () => {
     const { settings, passwords, read, said, log, file } = stage();
-    const told = new ExporterPasswords(settings, passwords, passwords, log);
+    const told = new ExporterPasswords(settings, passwords, log);
     rmSync(dirname(file), { recursive: true });
     expect(told.tick(0)).toBe(1000);
     expect(said).toEqual([expect.stringContaining('error volume: ')]);
@@ -112,6 +111,6 @@ describe('the password file of the exporter', () => {
     const { passwords, log } = stage();
     const settings = readSettings(environment());
     prepareExporter(settings, log);
-    expect(new ExporterPasswords(settings, passwords, passwords, log).tick(0)).toBe(Infinity);
+    expect(new ExporterPasswords(settings, passwords, log).tick(0)).toBe(Infinity);
   });
 });

@@ -40,8 +40,6 @@ it.each<[string, ActivePasswords, string, number]>([
   ["the replication user's next password", CHANGING, derivedPassword('new', 'replication'), 401],
   ["another user's password", CHANGING, derivedPassword('old', 'exporter'), 401],
   ['no password', CHANGING, '', 401],
-  ['no password, with auth: none', {}, '', 200],
-  ['a password, with auth: none', {}, 'old', 401],
 ])('checks a command that is signed with %s', async (_, passwords, key, status) => {
   const { post } = await endpoint(passwords);
   expect(await post(ORDER, key)).toBe(status);

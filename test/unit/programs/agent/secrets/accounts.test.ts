@@ -3,13 +3,8 @@ import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readSettings } from '../../../../../src/programs/agent/config/agent-settings.js';
-import {
-  Accounts,
-  agentCredentials,
-  listedUsers,
-  loginOf,
-} from '../../../../../src/programs/agent/secrets/accounts.js';
-import { UserPasswords } from '../../../../../src/programs/agent/secrets/user-passwords.js';
+import { Accounts, LOAD_SELECTOR, listedUsers } from '../../../../../src/programs/agent/secrets/accounts.js';
+import { type ListedUser, UserPasswords } from '../../../../../src/programs/agent/secrets/user-passwords.js';
 import { derivedPassword, INTERNAL_USERS } from '../../../../../src/redis/internal-users.js';
 import { temporary } from '../../../../support/agent/engine.js';
 import { environment } from '../../../../support/agent/environment.js';
@@ -18,21 +13,25 @@ const AWKWARD = String.raw` it's "quoted" # \a\\ $HOME >x ~* +@all pässwörd→
 const hash = (text: string) => createHash('sha256').update(text).digest('hex');
 const ofOwn = (password: string, user: (typeof INTERNAL_USERS)[number]) => hash(derivedPassword(password, user));
 
+const SHOP = expect.objectContaining({ id: 'shop', parts: ['server', 'sentinel'] });
+
 const TEMPLATE = `user default off resetpass ~* &* +@all
 user agent -@all +ping
 user shop ~shop:* -@all +get
 `;
 
 /** Creates the configuration and Secret directories of a pod with ACL users. */
-function pod(users: Readonly<Record<string, string | Buffer>> = {}, template = TEMPLATE, choice = 'closed') {
+function pod(users: Readonly<Record<string, string | Buffer>> = {}, template = TEMPLATE, variables = {}) {
   const folder = temporary();
   const dirs = { CONFIG_DIR: join(folder, 'config'), USERS_DIR: join(folder, 'users'), KEPT_DIR: join(folder, 'kept') };
   for (const dir of Object.values(dirs)) mkdirSync(dir);
   for (const file of ['users.acl', 'sentinel-users.acl']) writeFileSync(join(dirs.CONFIG_DIR, file), template);
   const give = (user: string, value: string | Buffer) => writeFileSync(join(dirs.USERS_DIR, user), value);
   for (const [user, value] of Object.entries(users)) give(user, value);
-  const settings = readSettings(environment({ ...dirs, DEFAULT_USER: choice }));
-  const listed = new UserPasswords(dirs.KEPT_DIR, dirs.USERS_DIR, listedUsers(settings));
+  const settings = readSettings(
+    environment({ ...dirs, PASSWORD_FILE: join(dirs.USERS_DIR, 'password'), ...variables }),
+  );
+  const listed = new UserPasswords(dirs.KEPT_DIR, listedUsers(settings));
   return { settings, listed, give, dirs };
 }
 
@@ -40,7 +39,7 @@ describe('the generated ACL lines', () => {
   it('contain password hashes instead of passwords', () => {
     const { settings, listed } = pod({ shop: AWKWARD });
     listed.refresh();
-    const lines = new Accounts(settings, { used: 'old', accepted: 'new' }, listed).auth('server', {}).userLines;
+    const lines = new Accounts(settings, { used: 'old', accepted: 'new' }, listed).sentinelAuth().userLines;
     expect(lines).toEqual([
       'user default off resetpass ~* &* +@all',
       `user agent on #${ofOwn('old', 'agent')} #${ofOwn('new', 'agent')} -@all +ping`,
@@ -51,20 +50,29 @@ describe('the generated ACL lines', () => {
   it('disable a user that has no password', () => {
     const { settings, listed } = pod();
     listed.refresh();
-    const lines = new Accounts(settings, { used: 'x' }, listed).auth('sentinel', {}).userLines;
+    const lines = new Accounts(settings, { used: 'x' }, listed).sentinelAuth().userLines;
     expect(lines[2]).toBe('user shop off ~shop:* -@all +get');
   });
 
-  it.each(['open', 'used'])("give the default user the topology's password if it is %s", (choice) => {
-    const { settings, listed } = pod({}, 'user default ~* &* +@all\n', choice);
-    const lines = new Accounts(settings, { used: 'old', accepted: 'new' }, listed).auth('server', {}).userLines;
-    expect(lines).toEqual([`user default on #${hash('old')} #${hash('new')} ~* &* +@all`]);
+  it('give the default user its own password, and write access to all keys only until the data is loaded', () => {
+    const { settings, listed } = pod({ password: 'app' }, 'user default ~a +@all (+publish &b)\n');
+    listed.refresh();
+    const accounts = new Accounts(settings, { used: 'internal' }, listed);
+    expect(accounts.serverAuth(['-replicaof'])).toEqual({
+      password: 'app',
+      userLines: [`user default on #${hash('app')} ~a +@all (+publish &b) -replicaof ${LOAD_SELECTOR}`],
+    });
+    expect(accounts.afterLoadCommand()).toEqual(['ACL', 'SETUSER', 'default', 'clearselectors', '(+publish &b)']);
   });
 
-  it('are a single requirepass line if there are no ACL users', () => {
-    const settings = readSettings(environment());
-    const accounts = new Accounts(settings, { used: 'servers' }, undefined);
-    expect(accounts.auth('sentinel', { used: 'sentinels' })).toEqual({ password: 'sentinels', userLines: [] });
+  it("give the default user the Sentinels' own password only on the Sentinels", () => {
+    const file = join(temporary(), 'password');
+    writeFileSync(file, 'sentinels');
+    const { settings, listed } = pod({ password: 'servers' }, 'user default +ping\n', { SENTINEL_PASSWORD_FILE: file });
+    listed.refresh();
+    const accounts = new Accounts(settings, { used: 'internal' }, listed);
+    expect(accounts.sentinelAuth().userLines).toEqual([`user default on #${hash('sentinels')} +ping`]);
+    expect(accounts.serverAuth([]).userLines).toEqual([`user default on #${hash('servers')} +ping ${LOAD_SELECTOR}`]);
   });
 });
 
@@ -77,7 +85,7 @@ it('sets all passwords of a user in one ACL SETUSER, so that none is briefly inv
   expect(accounts.internalUserCommands('server')).toEqual([
     ['ACL', 'SETUSER', 'agent', 'resetpass', 'on', `#${ofOwn('old', 'agent')}`, `#${ofOwn('new', 'agent')}`],
   ]);
-  expect(accounts.userPasswordCommand('shop')).toEqual([
+  expect(accounts.userPasswordCommand(listed.users[0] as ListedUser)).toEqual([
     'ACL',
     'SETUSER',
     'shop',
@@ -88,48 +96,28 @@ it('sets all passwords of a user in one ACL SETUSER, so that none is briefly inv
   ]);
 });
 
-describe('loginOf', () => {
-  it('returns a distinct derived password for each built-in user', () => {
-    const passwords = INTERNAL_USERS.map((user) => loginOf(pod().settings, user, AWKWARD));
-    expect(passwords.map(({ user }) => user)).toEqual([...INTERNAL_USERS]);
-    expect(new Set(passwords.map(({ password }) => password)).size).toBe(INTERNAL_USERS.length);
-    for (const { password } of passwords) expect(password).toMatch(/^[\w-]{43}$/);
-  });
-
-  it.each([
-    ['without ACL users', () => readSettings(environment())],
-    ['while the ACL users are not in use yet', () => pod({}, TEMPLATE, 'used').settings],
-  ])('returns the default user %s', (_, make) => {
-    const settings = make();
-    expect(loginOf(settings, 'agent', 'x')).toEqual({ password: 'x' });
-    expect(agentCredentials(settings, { used: 'x', accepted: 'y' })).toMatchObject({
-      user: undefined,
-      used: 'x',
-      accepted: 'y',
-    });
-  });
-
-  it('returns no credentials if there is no password', () => {
-    expect(loginOf(readSettings(environment()), 'sentinel', undefined)).toEqual({ password: undefined });
-  });
+it('each internal user has a distinct derived password', () => {
+  const passwords = INTERNAL_USERS.map((user) => derivedPassword(AWKWARD, user));
+  expect(new Set(passwords).size).toBe(INTERNAL_USERS.length);
+  for (const password of passwords) expect(password).toMatch(/^[\w-]{43}$/);
 });
 
 describe('passwords of application users', () => {
   it('keep the current and the previous value as hashes, in a private file that survives an agent restart', () => {
     const { listed, give, dirs } = pod({ shop: 'first' });
-    expect(listed.users).toEqual(['shop']);
-    expect(listed.refresh()).toEqual([{ user: 'shop', changed: true }]);
-    expect(listed.refresh()).toEqual([{ user: 'shop', changed: false }]);
+    expect(listed.users).toEqual([SHOP]);
+    expect(listed.refresh()).toEqual([{ user: SHOP, changed: true }]);
+    expect(listed.refresh()).toEqual([{ user: SHOP, changed: false }]);
     for (const [value, kept] of [
       ['second', ['second', 'first']],
       ['third', ['third', 'second']],
       ['second', ['second', 'third']],
     ] as const) {
       give('shop', value);
-      expect(listed.refresh()).toEqual([{ user: 'shop', changed: true }]);
+      expect(listed.refresh()).toEqual([{ user: SHOP, changed: true }]);
       expect(listed.hashesOf('shop')).toEqual(kept.map(hash));
     }
-    const again = new UserPasswords(dirs.KEPT_DIR, dirs.USERS_DIR, ['shop']);
+    const again = new UserPasswords(dirs.KEPT_DIR, listed.users);
     expect(again.hashesOf('shop')).toEqual(['second', 'third'].map(hash));
     const file = join(dirs.KEPT_DIR, 'user-passwords');
     expect(statSync(file).mode & 0o777).toBe(0o600);
@@ -146,7 +134,7 @@ describe('passwords of application users', () => {
     ['a string that looks like a hash', `#${'a'.repeat(64)}`],
   ])('may be %s', (_, value) => {
     const { listed } = pod({ shop: value });
-    expect(listed.refresh()).toEqual([{ user: 'shop', changed: true }]);
+    expect(listed.refresh()).toEqual([{ user: SHOP, changed: true }]);
     expect(listed.hashesOf('shop')).toEqual([hash(value)]);
   });
 
@@ -162,13 +150,13 @@ describe('passwords of application users', () => {
     const { listed, give } = pod({ shop: 'first' });
     listed.refresh();
     give('shop', value);
-    expect(listed.refresh()).toMatchObject([{ user: 'shop', changed: false, fault: expect.stringContaining(fault) }]);
+    expect(listed.refresh()).toMatchObject([{ user: SHOP, changed: false, fault: expect.stringContaining(fault) }]);
     expect(listed.hashesOf('shop')).toEqual([hash('first')]);
   });
 
   it('report a missing Secret key, and stay valid if the key is removed', () => {
     const { listed, give, dirs } = pod();
-    expect(listed.refresh()).toEqual([{ user: 'shop', changed: false, fault: 'its key is not in the Secret' }]);
+    expect(listed.refresh()).toEqual([{ user: SHOP, changed: false, fault: 'its key is not in the Secret' }]);
     give('shop', 'first');
     listed.refresh();
     rmSync(join(dirs.USERS_DIR, 'shop'));

@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { Passwords, readSecret } from '../../../../../src/programs/agent/secrets/passwords.js';
+import { derivedPassword } from '../../../../../src/redis/internal-users.js';
 import { temporary } from '../../../../support/agent/engine.js';
 
 function secretOf(content: string | Buffer) {
@@ -59,8 +60,7 @@ describe('the active passwords', () => {
 
   it('are redacted in server error messages', () => {
     const passwords = Passwords.load(temporary(), { value: 's3cret' });
-    expect(passwords?.redacted("ERR unknown command 'AUTH', with args beginning with: 's3cret'")).not.toContain(
-      's3cret',
-    );
+    const reply = `ERR unknown command 'AUTH', with args beginning with: '${derivedPassword('s3cret', 'sentinel')}'`;
+    expect(passwords?.redacted(reply)).toBe("ERR unknown command 'AUTH', with args beginning with: '***'");
   });
 });
