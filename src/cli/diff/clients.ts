@@ -43,6 +43,18 @@ export const CLIENTS: readonly DiffRule[] = [
   },
   {
     area: 'clients',
+    field: 'users.acl -hexpire',
+    read: (topology) => String(topology.configuration('users.acl').some((line) => line.includes(' -hexpire '))),
+    describe: (isDenied) =>
+      isDenied === 'true'
+        ? {
+            message: 'Applications can no longer give hash fields a TTL',
+            advice: 'If they send `HEXPIRE`, `HSETEX` or `HGETEX`, see docs/guarantees.md#hash-field-ttls-on-redis',
+          }
+        : 'Applications can give hash fields a TTL',
+  },
+  {
+    area: 'clients',
     field: 'users.acl default',
     read: (topology) => String(topology.configuration('users.acl').some((line) => line.startsWith('user default off'))),
     describe: (isOff) =>

@@ -1,4 +1,5 @@
 import { CONFIRM_CHANNEL, MARK_KEY, RESERVED_PREFIX } from '../../contract/agent-keys.js';
+import { FIELD_TTL_COMMANDS } from '../../contract/engine/directives.js';
 import { ADMIN_USER, BACKUP_USER, VERIFICATION_USER } from '../../redis/internal-users.js';
 import type { AuthFacts } from '../agent/environment.js';
 import type { ApplicationUser } from '../auth/auth.js';
@@ -26,6 +27,8 @@ export interface AclProps {
    * @default false
    */
   readonly hasMoverUser?: boolean;
+  /** Whether applications may not give hash fields a TTL. @default false */
+  readonly deniesFieldTtls?: boolean;
   /** Whether the user `backup` is added. @default false */
   readonly isBackedUp?: boolean;
   /**
@@ -85,6 +88,7 @@ const COMPARISON_COMMANDS = [
 /** Returns the ACL rules for the servers, one user per line. The agents add the passwords. */
 export function serverUsers(props: AclProps): string {
   const { users = [], defaultUser, engine, hasMoverUser, isBackedUp } = props;
+  const unsafe = props.deniesFieldTtls ? Object.keys(FIELD_TTL_COMMANDS) : [];
   // The backup user can write nothing. It reads all data through replication or, on a site without a link, key by key.
   const backup = isBackedUp && {
     [BACKUP_USER]: ['%R~*', ...commands('ping info role psync replconf', 'select scan dump pexpiretime function|dump')],
@@ -93,7 +97,7 @@ export function serverUsers(props: AclProps): string {
     default: defaultUserRules(
       defaultUser,
       defaultUser.servers,
-      applicationPermissions({ commands: DEFAULT_USER_COMMANDS }),
+      applicationPermissions({ commands: DEFAULT_USER_COMMANDS }, unsafe),
     ),
     agent: [
       `~${MARK_KEY}`,
@@ -144,7 +148,7 @@ export function serverUsers(props: AclProps): string {
         ...COMPARISON_COMMANDS,
       ),
     ],
-    ...Object.fromEntries(users.map((user) => [user.name, applicationPermissions(user)])),
+    ...Object.fromEntries(users.map((user) => [user.name, applicationPermissions(user, unsafe)])),
   });
 }
 
@@ -193,11 +197,15 @@ function defaultUserRules({ isClosed }: AuthFacts, hasPassword: boolean, permiss
   return hasPassword ? permissions : ['on', 'nopass', ...permissions];
 }
 
-function applicationPermissions({
-  keys = ['*'],
-  channels = keys.flatMap((pattern) => channelOf(pattern) ?? []),
-  commands: chosen = DEFAULT_COMMANDS,
-}: Omit<ApplicationUser, 'name'>): string[] {
+/** @param unsafe commands that the user gets only if its `commands` names them */
+function applicationPermissions(
+  {
+    keys = ['*'],
+    channels = keys.flatMap((pattern) => channelOf(pattern) ?? []),
+    commands: chosen = DEFAULT_COMMANDS,
+  }: Omit<ApplicationUser, 'name'>,
+  unsafe: readonly string[],
+): string[] {
   // These commands ignore the user's patterns. Older engines check only the first STORE key of GEORADIUS.
   const unconfined = [
     ...(coversAllKeys(keys, 'R') ? [] : ['scan', 'randomkey', 'keys', 'client|tracking']),
@@ -210,7 +218,7 @@ function applicationPermissions({
     ...channels.map((pattern) => `&${pattern}`),
     '-@all',
     ...chosen,
-    ...unconfined.filter((name) => !isRequested(name)).map((name) => `-${name}`),
+    ...[...unconfined, ...unsafe].filter((name) => !isRequested(name)).map((name) => `-${name}`),
     // Any other pattern that matches a control channel is a validation error.
     ...(channels.includes('*') && allowsPublish(chosen) ? publishExceptControlChannels() : []),
   ];

@@ -85,6 +85,7 @@ export function aclPropsOf(settings: TopologySettings): AclProps {
     users: auth.users,
     defaultUser: authFacts(auth),
     engine: engine.kind,
+    deniesFieldTtls: engine.kind === 'redis' && !settings.allowHashFieldTtls,
     // A topology with backups can be restored in place at any time, and a restore logs in as `mover`.
     hasMoverUser: hasFeeders(settings),
     isBackedUp: backup !== undefined,

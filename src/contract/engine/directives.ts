@@ -57,3 +57,24 @@ export function withoutUnknown(configuration: string, engine: EngineKind, versio
     [line, line.split(' ', 1).join()].every((each) => supports(each, engine, version));
   return lines.filter(isSupported).join('\n');
 }
+
+/** The commands that can give a hash field a TTL, each with the first version of Redis that has it. */
+export const FIELD_TTL_COMMANDS: Readonly<Record<string, string>> = {
+  hexpire: '7.4.0',
+  hexpireat: '7.4.0',
+  hpexpire: '7.4.0',
+  hpexpireat: '7.4.0',
+  hsetex: '8.0.0',
+  hgetex: '8.0.0',
+};
+
+/**
+ * Removes the rules that deny one of `FIELD_TTL_COMMANDS` if this version lacks that command, because the server would
+ * refuse to start. Pass the server's actual version.
+ * @param userLine a `user` directive
+ */
+export function withoutUnknownDenials(userLine: string, version: string): string {
+  return userLine.replace(/ -(h[a-z]+)(?= |$)/g, (rule, command: string) =>
+    isAtLeast(version, FIELD_TTL_COMMANDS[command] ?? version) ? rule : '',
+  );
+}

@@ -32,6 +32,8 @@ const ADMINISTRATIVE = [
   ...['REPLICAOF NO ONE', 'FAILOVER', 'PSYNC ? -1', 'REPLCONF listening-port 1', 'SHUTDOWN', 'CLIENT PAUSE 1'],
   ...['CLIENT KILL TYPE replica', 'MIGRATE 127.0.0.1 1 a 0 1', 'PUBLISH __sentinel__:hello x', `SET ${MARK_KEY} 1`],
 ];
+/** Redis can lose later changes to a field with a TTL. */
+const FIELD_TTLS = ['HEXPIRE h 9 FIELDS 1 f', 'HPEXPIREAT h 9 FIELDS 1 f', 'HSETEX h EX 9 FIELDS 1 f v'];
 const SENTINEL_COMMANDS = REFUSED_BY_SENTINELS.find(({ who }) => who === 'shop')?.commands ?? [];
 
 it.for<[string, RedisSentinelProps]>([
@@ -64,6 +66,12 @@ it.for<[string, RedisSentinelProps]>([
   }
 
   const { password = '' } = endpoints;
+  if (rehearsal.engine === 'redis') {
+    for (const command of FIELD_TTLS) {
+      const outcome = await ask({ host, port: endpoints.redisPort, password }, command.split(' '));
+      expect(outcome, command).toMatchObject({ message: expect.stringMatching(/^NOPERM|^ERR unknown command/) });
+    }
+  }
   for (const user of INTERNAL_USERS) {
     const login = ['AUTH', user, derivedPassword(password, user)];
     expect(await ask({ host, port: endpoints.redisPort }, login), user).toMatchObject({ kind: 'denied' });

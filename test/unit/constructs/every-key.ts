@@ -43,6 +43,7 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   'images.nodeDirectory': 'images: { nodeDirectory: /opt/node }',
   defaultCpuLimit: 'defaultCpuLimit: 1',
   profile: 'profile: strict',
+  allowHashFieldTtls: 'allowHashFieldTtls: true',
   internalSecret: 'internalSecret: mine',
   allowInsecureAuth: ['auth: none', '{ allowInsecureAuth: true, auth: none, network: open }'],
   memory: 'memory: 2Gi',

@@ -50,6 +50,7 @@ export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'migrateTo' | 'restor
     renewBefore: Duration.hours(300),
     clients: 'required',
   }),
+  allowHashFieldTtls: true,
   internalSecret: 'internal-passwords',
   allowInsecureAuth: true,
   persistence: Persistence.of({

@@ -2,6 +2,7 @@ import { App, Chart } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-27';
 import { describe, expect, it } from 'vitest';
 import { clientVariables } from '../../../src/constructs/access/client-facts.js';
+import { withoutUnknownDenials } from '../../../src/contract/engine/directives.js';
 import { Auth, Engine, RedisSentinel, type RedisSentinelProps } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
@@ -10,7 +11,12 @@ const USERS = [
   { name: 'report', keys: ['*'], secret: { name: 'report-redis' } },
 ];
 const withUsers = (props: RedisSentinelProps = {}) =>
-  synth({ auth: Auth.fromSecret(undefined, { users: USERS }), metrics: { exporter: true }, ...props });
+  synth({
+    auth: Auth.fromSecret(undefined, { users: USERS }),
+    metrics: { exporter: true },
+    allowHashFieldTtls: true,
+    ...props,
+  });
 
 /** Returns the ACL rules of each user in an ACL file. */
 function rights(config: PlainObject, file: 'users.acl' | 'sentinel-users.acl'): Record<string, string[]> {
@@ -46,7 +52,7 @@ describe('ACL permissions', () => {
     expect(report?.join(' ')).toContain(` &* ${defaults.join(' ')} -publish (+publish `);
     const granted = { keys: ['%R~a:*', 'b'], channels: [], commands: ['+get', '+config|get'] };
     const { odd } = rights(
-      synth({ auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...granted }] }) }).config,
+      synth({ allowHashFieldTtls: true, auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...granted }] }) }).config,
       'users.acl',
     );
     expect(odd).toEqual(['%R~a:*', '~b', '-@all', '+get', '+config|get', ...unconfined]);
@@ -66,7 +72,9 @@ describe('ACL permissions', () => {
   it('keep the default user enabled if defaultUser is open or used', () => {
     for (const defaultUser of ['open', 'used'] as const) {
       const { config } = withUsers({ auth: Auth.fromSecret(undefined, { users: USERS, defaultUser }) });
-      expect(rights(config, 'users.acl').default).toEqual(rights(synth().config, 'users.acl').default);
+      expect(rights(config, 'users.acl').default).toEqual(
+        rights(synth({ allowHashFieldTtls: true }).config, 'users.acl').default,
+      );
     }
   });
 });
@@ -200,4 +208,27 @@ it('no Job creates a Secret if the internal Secret is provided', () => {
   const { all, one } = synth({ internalSecret: 'mine' });
   expect([all('Job'), all('Role')]).toEqual([[], []]);
   expect(one('StatefulSet').spec.template.spec.volumes[1].secret).toMatchObject({ secretName: 'mine', optional: true });
+});
+
+it.each<[string, RedisSentinelProps, boolean]>([
+  ['the default user on Redis', {}, false],
+  ['a user with all commands', { auth: Auth.generated({ users: [{ name: 'shop', commands: ['+@all'] }] }) }, false],
+  [
+    'a user that names the command',
+    { auth: Auth.generated({ users: [{ name: 'shop', commands: ['+hexpire'] }] }) },
+    true,
+  ],
+  ['allowHashFieldTtls', { allowHashFieldTtls: true }, true],
+  ['Valkey', { engine: Engine.valkey() }, true],
+])('HEXPIRE is denied unless it is safe or was asked for: %s', (_, props, isAllowed) => {
+  const users = rights(synth(props).config, 'users.acl');
+  expect((users.shop ?? users.default)?.includes('-hexpire')).toBe(!isAllowed);
+});
+
+it.each([
+  ['7.2.9', 'user a +@all -hset'],
+  ['7.4.7', 'user a +@all -hexpire -hset'],
+  ['8.0.0', 'user a +@all -hexpire -hset -hgetex'],
+])('Redis %s gets no rule for a field TTL command that it lacks', (version, expected) => {
+  expect(withoutUnknownDenials('user a +@all -hexpire -hset -hgetex', version)).toBe(expected);
 });

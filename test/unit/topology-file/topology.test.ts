@@ -39,6 +39,7 @@ memory: 2Gi
 dataSize: 100Mi
 profile: async
 auth: { secret: { name: a, key: b }, sentinels: { secret: { name: c } } }
+allowHashFieldTtls: true
 internalSecret: shop-internal
 allowInsecureAuth: true
 persistence:
@@ -124,6 +125,7 @@ annotations: { contact: shop@example.com }
     profile: Profile.ASYNC,
     auth: Auth.fromSecret('a', { key: 'b', sentinels: SentinelAuth.fromSecret('c') }),
     tls: Tls.fromSecret('d', { clients: 'optional', transition: 'prefer', keys: { ca: 'e' } }),
+    allowHashFieldTtls: true,
     internalSecret: 'shop-internal',
     allowInsecureAuth: true,
     persistence: Persistence.of({

@@ -9,7 +9,7 @@ import { REDIS_VERSION, VALKEY_VERSION } from '../../../contract/versions/images
 import { EXPORTER_IMAGE, HAPROXY_IMAGE, mirrored, NODE_IMAGE, RCLONE_IMAGE } from '../../kube/images.js';
 import { type Alternatives, alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { hasFormat, hasToken } from '../../schema/tokens.js';
-import { text } from '../../schema/value-kind.js';
+import { flag, text } from '../../schema/value-kind.js';
 import { type Violation, violation } from '../../schema/violation.js';
 import type { ProfileSettings } from './profile.js';
 
@@ -68,6 +68,12 @@ export interface EngineProps {
    */
   readonly engine?: Engine;
   /**
+   * Lets applications on Redis give hash fields a TTL, with `HEXPIRE`, `HSETEX` and similar commands. Redis can lose a
+   * later `HPERSIST` or `HINCRBY` of such a field, in every profile. Valkey does not need this option.
+   * @default false
+   */
+  readonly allowHashFieldTtls?: boolean;
+  /**
    * A registry to pull the official images from. It may include a path, such as `mirror.example.com/docker-hub`. It
    * also applies to the Docker Hub images that you set in other keys, but not to images from other registries.
    * @default - docker.io
@@ -88,7 +94,9 @@ export interface ImageSettings
   readonly engine: string;
 }
 
-export interface EngineSettings extends Required<Pick<EngineProps, 'engine'>>, Pick<EngineProps, 'registry'> {
+export interface EngineSettings
+  extends Required<Pick<EngineProps, 'engine'>>,
+    Pick<EngineProps, 'registry' | 'allowHashFieldTtls'> {
   readonly images: ImageSettings;
 }
 
@@ -96,6 +104,7 @@ const DISTROLESS_NODE_DIR = '/nodejs/bin';
 
 export const engineKeys: EntriesOf<EngineProps> = {
   engine: either({ redis: Engine.redis(), valkey: Engine.valkey() }, engineOfVersion()),
+  allowHashFieldTtls: flag(),
   registry: text('mirror.example.com'),
   images: mapping<ImageOptions>(
     {
@@ -133,9 +142,15 @@ function engineOfVersion(): Alternatives<Engine> {
   );
 }
 
-export function resolveEngine({ engine = Engine.redis(), registry, images }: EngineProps): EngineSettings {
+export function resolveEngine({
+  engine = Engine.redis(),
+  allowHashFieldTtls,
+  registry,
+  images,
+}: EngineProps): EngineSettings {
   return {
     engine,
+    allowHashFieldTtls,
     registry,
     images: {
       engine: mirrored(registry, images?.redis ?? engine.imageReference),

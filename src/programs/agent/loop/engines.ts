@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { withoutUnknown } from '../../../contract/engine/directives.js';
+import { withoutUnknown, withoutUnknownDenials } from '../../../contract/engine/directives.js';
 import { SENTINEL_SOCKET_FILE } from '../../../contract/paths.js';
 import { SERVER_SOCKET_FILE } from '../../../contract/relay.js';
 import { versionIn } from '../../../contract/versions/version.js';
@@ -48,9 +48,11 @@ export class Engines {
     remove(pidFile);
     const { password, userLines } = accounts.serverAuth(commonAclRules(settings));
     const relay = { port: settings.redisPort, socket: join(settings.runDir, SERVER_SOCKET_FILE) };
+    // The image may contain a different engine version than the manifest states.
+    const version = versionIn(run.version) ?? '';
+    const users = userLines.map((line) => withoutUnknownDenials(line, version));
     const config = redisConf({
-      // The image may contain a different engine version than the manifest states.
-      template: withoutUnknown(template, settings.engine, versionIn(run.version) ?? ''),
+      template: withoutUnknown(template, settings.engine, version),
       loadDirectives: [REFUSE_READS, ...directives],
       busyReplyMs: busyReplyMs(plan),
       bind: bindOf(settings),
@@ -61,7 +63,7 @@ export class Engines {
       // The server announces its host name as soon as TLS starts to be turned on. Otherwise a Sentinel that already
       // uses TLS would list it under both its name and its address.
       me: settings.tls ? ownName(settings) : plan.me,
-      auth: { password, userLines: [...userLines, newLocalUser(settings.passwordsDir)] },
+      auth: { password, userLines: [...users, newLocalUser(settings.passwordsDir)] },
       login: internalLogin('replication', passwords.used),
       tls: tlsStore?.config,
     });

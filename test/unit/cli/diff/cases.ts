@@ -65,6 +65,7 @@ export const CASES: readonly Case[] = [
   ['TLS for clients', tls('internal'), tls('prefer'), 'topology', 'change', /TLS: stage 3 of 4/],
   ['users in one step', '', `${USERS} }`, 'clients', 'danger', /logins fail until the master's pod is replaced/],
   ['users in steps', `${USERS}, defaultUser: used }`, `${USERS} }`, 'clients', 'change', /default user is disabled/],
+  ['field TTLs', 'allowHashFieldTtls: true', '', 'clients', 'change', /can no longer give hash fields a TTL/],
   ['another internal Secret', '', 'internalSecret: mine', 'topology', 'change', /from the Secret mine instead of/],
   ['no password', '', 'auth: none', 'topology', 'danger', /require no password/],
   [
