@@ -4,6 +4,7 @@ import { type AccessSettings, accessRules, resolveAccess } from './props/access.
 import { type AuthSettings, authRules, resolveAuth } from './props/auth.js';
 import { type BackupSettings, backupRules, resolveBackup } from './props/backup.js';
 import { type EngineSettings, engineRules, resolveEngine } from './props/engine.js';
+import { expansionRules } from './props/expansion.js';
 import { type ExternalSettings, externalRules } from './props/external.js';
 import { failoverRules, nodeLossRules, resolveFailover } from './props/failover.js';
 import { type MemberSettings, memberRules, resolveMembers } from './props/members.js';
@@ -73,6 +74,7 @@ export const Topology = {
       ...externalRules(settings),
       ...standbyRules(settings),
       ...backupRules(settings),
+      ...expansionRules(settings),
       ...podRules(settings),
       ...verificationRules(settings),
     ];

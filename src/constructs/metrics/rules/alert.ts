@@ -61,7 +61,8 @@ export function alert(props: AlertProps, { topology, isShared }: MonitoredTopolo
       summary: `Redis ${subject} ${summary}`,
       description,
       runbook: runbookOf(name, isShared ? '{{ $labels.topology }}' : topology),
-      ...(runbooks !== undefined && { runbook_url: `${runbooks}#${name.toLowerCase()}` }),
+      // Prometheus would expand `{{` as a template.
+      ...(runbooks !== undefined && { runbook_url: `${runbooks.replaceAll('{{', '%7B%7B')}#${name.toLowerCase()}` }),
     },
   };
 }
