@@ -6,8 +6,6 @@ import { REDIS_VERSION } from '../contract/versions/images.js';
  * files. Each entry names the equivalent topology key or, if there is none, explains what to do.
  */
 const ADVICE: readonly (readonly [keys: readonly string[], advice: string])[] = [
-  [['environment'], "Remove it. For development only, use 'allowInsecureAuth: true' instead."],
-  [['verification.hook'], 'Remove it. The manifests work with Argo CD and Flux as they are.'],
   // Names, servers and Sentinels.
   [
     ['replicaCount', 'replicas', 'clusterSize', 'size', 'replica.replicaCount', 'nodes'],

@@ -3,12 +3,9 @@ import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 
 /** The commit whose dist/ the upgrade tests start from until there is a release tag. */
-const BASELINE = '872c11303d3bd7ab47d3867a4bcc398f8cb5a53e';
+const BASELINE = 'cbd060ea933b2ca519a56b3d529d823d44c631f5';
 
 const ROOT = join(import.meta.dirname, '../..');
-
-/** The baseline is older than the first release, and has another prefix in its labels and annotations. */
-const withFinalPrefix = (manifest: string) => manifest.replaceAll('redis-sentinel.cdk8s.io/', 'cdk8s-redis-sentinel/');
 
 export interface Release<T> {
   /** The name of the release in test titles. */
@@ -34,7 +31,7 @@ export function earlierReleases<T>(topology: string, from = process.env.UPGRADE_
   const lines = (...args: string[]) => git(...args).match(/.+/g) ?? [];
   const objectsOf = (release: string) =>
     lines('ls-tree', '-r', '--name-only', release, `dist/${topology}/`)
-      .flatMap((path) => parseAllDocuments(withFinalPrefix(git('show', `${release}:${path}`))))
+      .flatMap((path) => parseAllDocuments(git('show', `${release}:${path}`)))
       .map((document) => document.toJS() as T | null)
       .filter((object) => object !== null);
 
