@@ -167,7 +167,7 @@ function labelOf(file: string): string {
  */
 export function parseTopology(file: string, text: string, { named = true } = {}): LoadedTopology {
   const document = new LayeredTopology(file, text);
-  const context = ReadContext.begin({
+  const context = ReadContext.ofFile({
     typed: (path) => document.typed(path),
     foreign: FOREIGN_KEYS.advice,
     elsewhere: misplacedKeyHint,

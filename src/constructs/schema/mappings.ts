@@ -1,6 +1,6 @@
 import { nearest, sameKey } from './nearest.js';
 import type { ReadContext } from './read-context.js';
-import { anyOf, describeValue, isMapping, type JsonSchema, type ValueKind } from './value-kind.js';
+import { anyOf, booleanOf, describeValue, isMapping, type JsonSchema, type ValueKind, wordOf } from './value-kind.js';
 
 /**
  * Maps each prop of the interface `P` to the schema (`ValueKind`) of its key in a topology file. Omitting a prop is a
@@ -142,9 +142,8 @@ export function either<T>(
       if (isMapping(input))
         return 'alternatives' in nested ? nested.choose(input, at, choices) : nested.read(input, at);
       const typed = typeof input === 'string' || typeof input === 'boolean' ? String(input) : undefined;
-      const matches =
-        typed !== undefined && Object.hasOwn(keywords, typed) && typeof input === (isFlag ? 'boolean' : 'string');
-      if (matches) return keywords[typed];
+      const keyword = isFlag ? booleanOf(input, at)?.toString() : wordOf(input, choices, at);
+      if (keyword !== undefined && Object.hasOwn(keywords, keyword)) return keywords[keyword];
       const suggestion = typed === undefined ? undefined : nearest(typed, choices);
       const hint = suggestion && suggestion !== typed ? `; did you mean ${suggestion}?` : '';
       return at.error(`must be ${allowed}, got ${describeValue(input)}${hint}`);

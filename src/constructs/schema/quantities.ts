@@ -33,8 +33,11 @@ export function duration(example: string): ValueKind<Duration> {
     schema: () => ({ type: 'string', pattern: '^\\d{1,9}(ms|s|m|h)$' }),
     read(input, at) {
       if (typeof input === 'number') return at.error(missingUnitMessage(input, example));
-      const [, amount = '', unit = ''] = /^(\d{1,9})(ms|s|m|h)$/.exec(typeof input === 'string' ? input : '') ?? [];
-      return DURATIONS[unit]?.(Number(amount)) ?? at.error(`must be ${allowed}, got ${describeValue(input)}`);
+      const [, amount = '', unit = ''] =
+        /^(\d{1,9}) ?(ms|[sS]|m|[hH])$/.exec(typeof input === 'string' ? input : '') ?? [];
+      return (
+        DURATIONS[unit.toLowerCase()]?.(Number(amount)) ?? at.error(`must be ${allowed}, got ${describeValue(input)}`)
+      );
     },
   };
 }
@@ -77,11 +80,17 @@ export function size(example: string): ValueKind<Size> {
         return at.error(`must have a unit, such as ${example}, got the bare number ${input}`);
       }
       const [, amount = '', unit = ''] =
-        /^(\d{1,9}(?:\.\d{1,3})?)([kMGT]|[KMGT]i)$/.exec(typeof input === 'string' ? input : '') ?? [];
+        /^(\d{1,9}(?:\.\d{1,3})?)([kMGT]|[KMGT]i)$/.exec(typeof input === 'string' ? withStandardUnit(input) : '') ??
+        [];
       const bytes = Number(amount) * (BYTES[unit] ?? Number.NaN);
       return Number.isNaN(bytes) ? at.error(`must be ${allowed}, got ${describeValue(input)}`) : sizeOf(bytes, unit);
     },
   };
+}
+
+/** Rewrites `1 GiB` or `1gi` as `1Gi`. `1GB` stays an error, because it is decimal for Kubernetes and binary for Redis. */
+function withStandardUnit(size: string): string {
+  return size.replace(/ ?([kmgt])ib?$/i, (_, prefix: string) => `${prefix.toUpperCase()}i`);
 }
 
 /**

@@ -26,13 +26,21 @@ export interface HintSources {
 
 /** A position in the input that is being read. All positions add their errors to one shared list. */
 export class ReadContext {
-  static begin(hints: HintSources = {}): ReadContext {
-    return new ReadContext([], hints);
+  /** Checks props, which are used as they are, and so must have the exact types. */
+  static begin(): ReadContext {
+    return new ReadContext([], {}, false);
+  }
+
+  /** Reads a topology file. */
+  static ofFile(hints: HintSources): ReadContext {
+    return new ReadContext([], hints, true);
   }
 
   private constructor(
     readonly errors: ReadError[],
     private readonly hints: HintSources,
+    /** Whether a value may have another spelling with the same meaning, such as `Durable` or `"3"`. */
+    readonly isLenient: boolean,
     private readonly parent?: ReadContext,
     private readonly key: string | number = '',
   ) {}
@@ -47,7 +55,7 @@ export class ReadContext {
   }
 
   at(key: string | number): ReadContext {
-    return new ReadContext(this.errors, this.hints, this, key);
+    return new ReadContext(this.errors, this.hints, this.isLenient, this, key);
   }
 
   /** Records an error in the value. Returns undefined, so that a parser can write `return at.error(…)`. */

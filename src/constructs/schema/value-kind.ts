@@ -1,4 +1,4 @@
-import { nearest } from './nearest.js';
+import { nearest, sameKey } from './nearest.js';
 import type { ReadContext } from './read-context.js';
 
 /** A JSON Schema in draft 7, which editors support best. */
@@ -70,13 +70,34 @@ export function isMapping(input: unknown): input is Readonly<Record<string, unkn
   return typeof input === 'object' && input !== null && !Array.isArray(input);
 }
 
+/** Returns the word that the input stands for. A file may also spell it as in TypeScript, such as `Spread.PREFERRED`. */
+export function wordOf<T extends string>(input: unknown, words: readonly T[], at: ReadContext): T | undefined {
+  if (words.includes(input as T)) return input as T;
+  if (!at.isLenient || typeof input !== 'string') return undefined;
+  return words.find((word) => sameKey(word, input.replace(/^[A-Z][A-Za-z]+\.(?=[A-Z])/, '')));
+}
+
+/** Returns the boolean that the input stands for. A file may also quote it, or use the words of YAML 1.1. */
+export function booleanOf(input: unknown, at: ReadContext): boolean | undefined {
+  if (typeof input === 'boolean') return input;
+  if (!at.isLenient) return undefined;
+  if (wordOf(input, ['true', 'yes', 'on'], at)) return true;
+  return wordOf(input, ['false', 'no', 'off'], at) ? false : undefined;
+}
+
+/** Converts a quoted whole number in a file to a number. Returns any other input unchanged. */
+export function unquoted(input: unknown, at: ReadContext): unknown {
+  return at.isLenient && typeof input === 'string' && /^(0|-?[1-9]\d*)$/.test(input) ? Number(input) : input;
+}
+
 /** Returns a schema that accepts one of a fixed set of words. */
 export function choice<const T extends string>(...choices: T[]): ValueKind<T> {
   return {
     example: choices[0] ?? '',
     schema: () => ({ enum: choices }),
     read(input, at) {
-      if (choices.includes(input as T)) return input as T;
+      const word = wordOf(input, choices, at);
+      if (word !== undefined) return word;
       const suggestion = typeof input === 'string' ? nearest(input, choices) : undefined;
       return at.error(
         `must be ${anyOf(choices)}, got ${describeValue(input)}${suggestion ? `; did you mean ${suggestion}?` : ''}`,
@@ -97,7 +118,8 @@ export function text(example: string): ValueKind<string> {
     read(input, at) {
       if (typeof input === 'string') return input;
       if (typeof input === 'number' || typeof input === 'boolean') {
-        return at.error(`must be a string. Put it in quotes: '${at.hint('typed') ?? input}'.`);
+        // The original text keeps a version such as 8.10, which YAML reads as 8.1.
+        return at.hint('typed') ?? at.error(`must be a string. Put it in quotes: '${input}'.`);
       }
       return at.error(`must be a string such as ${example}, got ${describeValue(input)}`);
     },
@@ -110,7 +132,8 @@ export function count(example: number): ValueKind<number> {
     example: String(example),
     schema: () => ({ type: 'integer' }),
     read(input, at) {
-      if (Number.isSafeInteger(input)) return input as number;
+      const number = unquoted(input, at);
+      if (Number.isSafeInteger(number)) return number as number;
       return at.error(`must be a whole number such as ${example}, got ${describeValue(input)}`);
     },
   };
@@ -120,8 +143,7 @@ export function flag(): ValueKind<boolean> {
   return {
     example: 'true',
     schema: () => ({ type: 'boolean' }),
-    read: (input, at) =>
-      typeof input === 'boolean' ? input : at.error(`must be true or false, got ${describeValue(input)}`),
+    read: (input, at) => booleanOf(input, at) ?? at.error(`must be true or false, got ${describeValue(input)}`),
   };
 }
 

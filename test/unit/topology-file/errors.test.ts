@@ -21,10 +21,6 @@ test.each([
   ['down-after: 3s', "1:1: 'down-after' is unknown here. It belongs at 'failover.downAfter'."],
   ['failover: { down-after: 3s }', "1:13: 'failover.down-after' is unknown here; did you mean 'downAfter'?"],
   ['failover:\n  downAfter: 3', "2:14: 'failover.downAfter' must have a unit, such as 3s, got the bare number 3"],
-  [
-    'failover: { downAfter: 3 s }',
-    "1:24: 'failover.downAfter' must be a duration such as 3s (a whole number of ms, s, m or h), got '3 s'",
-  ],
   ['failover: { downAfter: -3s }', "1:24: 'failover.downAfter' must be a duration such as 3s"],
   ['failover: [a]', "1:11: 'failover' must be a mapping such as failover: { downAfter: 3s }, got a list"],
   ['failover: 3s', "1:11: 'failover' must be a mapping such as failover: { downAfter: 3s }, got '3s'"],
@@ -39,7 +35,6 @@ test.each([
   ],
   ['profile: strickt', "1:10: 'profile' must be durable, async, strict or cache, got 'strickt'; did you mean strict?"],
   ['engine: memcached', "1:9: 'engine' must be redis, valkey, { redis: … } or { valkey: … }, got 'memcached'"],
-  ['engine: { redis: 8.2 }', "1:18: 'engine.redis' must be a string. Put it in quotes: '8.2'"],
   ['engine: { image: x }', "1:9: 'engine' must be redis, valkey, { redis: … } or { valkey: … }, got keys (image)"],
   ['engine: { redis: "8.2.2", tag: x }', "1:27: 'engine.tag' is unknown here. Use 'engine: { redis: "],
   ['sentinels: 3', "1:12: 'sentinels' must be with-servers or { separate: … }, got 3"],
@@ -49,7 +44,6 @@ test.each([
     'sentinels: { separate: { count: x } }',
     "1:33: 'sentinels.separate.count' must be a whole number such as 3, got 'x'",
   ],
-  ['auth: { secret: { name: 3 } }', "1:25: 'auth.secret.name' must be a string. Put it in quotes: '3'"],
   [
     'auth: { secret: {}, literal: x }',
     "1:7: 'auth' must be none, { secret: … }, { externalSecret: … }, { generated: … } or { literal: … }, got keys (secret, literal)",
@@ -71,9 +65,7 @@ test.each([
     'resources: { redis: { cpu: lots } }',
     "1:28: 'resources.redis.cpu' must be a CPU quantity such as 100m (0.1 CPU) or 2, got 'lots'",
   ],
-  ['labels: { version: 1 }', "1:20: 'labels.version' must be a string. Put it in quotes: '1'"],
   ['labels: [a]', "1:9: 'labels' must be a mapping of strings such as { team: shop }, got a list"],
-  ['verification: yes', "1:15: 'verification' must be true, false or { drill: … }, got 'yes'"],
   [
     'verification: { argoHook: true }',
     "1:17: 'verification.argoHook' is unknown here. The valid keys are drill, image, readyTimeout, ttl, compareKeys",
@@ -92,7 +84,6 @@ test.each([
     'verification: { drill: { switchover: { writer: 2 } } }',
     "1:40: 'verification.drill.switchover.writer' is unknown here; did you mean 'writers'?",
   ],
-  ['verification: { hook: argo }', "1:17: 'verification.hook' is unknown here. Remove it"],
   [
     'network: { clients: { namespaces: shop } }',
     "1:35: 'network.clients.namespaces' must be a list such as [shop], got 'shop'",

@@ -271,11 +271,6 @@ export const WRONG: readonly Wrong[] = [
     message: "1:1: 'redisExporter' is unknown here. Use the keys under 'metrics'.",
   },
   {
-    topology: 'engine: { redis: 8.10 }',
-    by: 'keys',
-    message: "1:18: 'engine.redis' must be a string. Put it in quotes: '8.10'.",
-  },
-  {
     topology: 'engine: { redis: 8.2, valkey: 9.1 }',
     by: 'keys',
     message: "1:9: 'engine' must be redis, valkey, { redis: … } or { valkey: … }, got keys (redis, valkey)",
@@ -652,11 +647,6 @@ export const WRONG: readonly Wrong[] = [
     message: "1:21: 'pod.tolerations' must be a list such as [{ key: dedicated, operator: Exists }], got keys (key)",
   },
   {
-    topology: 'pod: { nodeSelector: { disk: 1 } }',
-    by: 'keys',
-    message: "1:30: 'pod.nodeSelector.disk' must be a string. Put it in quotes: '1'.",
-  },
-  {
     topology: 'pod: { imagePullSecrets: [My Secret] }',
     by: 'rules',
     message:
@@ -799,12 +789,6 @@ export const WRONG: readonly Wrong[] = [
     message: "1:21: 'metrics.monitor' must be true, false or { kind: … }, got 'PodMonitor'",
   },
   {
-    topology: 'metrics: { monitor: { kind: podmonitor } }',
-    by: 'keys',
-    message:
-      "1:29: 'metrics.monitor.kind' must be PodMonitor or ServiceMonitor, got 'podmonitor'; did you mean PodMonitor?",
-  },
-  {
     topology: 'metrics: { monitor: { interval: 30 } }',
     by: 'keys',
     message: "1:33: 'metrics.monitor.interval' must have a unit, such as 30s, got the bare number 30",
@@ -848,12 +832,6 @@ export const WRONG: readonly Wrong[] = [
     topology: 'access: { master: yes please }',
     by: 'keys',
     message: "1:19: 'access.master' must be true, false or { type: … }, got 'yes please'",
-  },
-  {
-    topology: 'access: { master: { type: Nodeport } }',
-    by: 'keys',
-    message:
-      "1:27: 'access.master.type' must be ClusterIP, NodePort or LoadBalancer, got 'Nodeport'; did you mean NodePort?",
   },
   {
     topology: 'access: { sentinel: { replicas: 3 } }',

@@ -29,6 +29,7 @@ import {
   required,
   text,
   textsByName,
+  unquoted,
   type ValueKind,
 } from '../../schema/value-kind.js';
 import type { Violation } from '../../schema/violation.js';
@@ -111,7 +112,8 @@ export const networkPeer = kubernetesType<NetworkPeer>(
 const portOrName: ValueKind<number | string> = {
   example: '443',
   schema: () => ({ type: ['integer', 'string'] }),
-  read(input, at) {
+  read(typed, at) {
+    const input = unquoted(typed, at);
     const isNumber = Number.isInteger(input) && Number(input) >= 1 && Number(input) <= MAX_PORT;
     const isName = typeof input === 'string' && /^(?=.*[a-z])(?=.{1,15}$)[a-z0-9]+(-[a-z0-9]+)*$/.test(input);
     if (isNumber || isName) return input as number | string;
