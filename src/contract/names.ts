@@ -123,8 +123,10 @@ export function objectNames(topology: string) {
      * that an application would choose.
      */
     externalSecret: `${topology}-redis-sentinel-auth`,
-    /** The default name of the Secret with the TLS certificate, and the name of the cert-manager Certificate. */
+    /** The default name of an existing Secret with the TLS certificate. */
     tls: `${topology}-tls`,
+    /** The cert-manager Certificate and its Secret. The name differs from `tls`, which an Ingress often uses too. */
+    certificate: `${topology}-redis-sentinel-tls`,
     /** The StatefulSet of the servers. */
     servers: topology,
     /** The PodDisruptionBudget of the servers. */

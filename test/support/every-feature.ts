@@ -31,11 +31,13 @@ access: { master: true, read: true }
 `,
   'with the durable profile and external clients': `
 profile: durable
+allowPlainText: true
 access: { master: true, external: { host: redis.example.com, firstPort: 30060 } }
 images: { programs: registry.example.com/programs:1 }
 `,
   'that is a standby': `
 profile: async
+allowPlainText: true
 standbyOf: { server: west.example.com }
 access: { sidecar: true }
 images: { programs: registry.example.com/programs:1 }

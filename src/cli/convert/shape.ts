@@ -1,6 +1,7 @@
 import { sizeText } from '../../constructs/schema/quantities.js';
 import { MIN_MEMORY, maxmemoryBounds } from '../../constructs/server/memory-budget.js';
 import { majority } from '../../constructs/topology/props/members.js';
+import { isExposed } from '../../constructs/topology/props/tls.js';
 import { Engine, type EngineKind, OLDEST_VERSION } from '../../contract/engine/engine.js';
 import { isAtLeast } from '../../contract/versions/version.js';
 import type { TopologyDraft } from './draft.js';
@@ -20,6 +21,7 @@ export function shape(draft: TopologyDraft, { secretKey }: SourceFormat): void {
   engine(draft);
   tls(draft);
   services(draft);
+  plainText(draft);
   account(draft);
 }
 
@@ -255,6 +257,17 @@ function services(draft: TopologyDraft): void {
     if (!draft.get(flag)) continue;
     if (draft.keysBelow(keyPath).length === 0) draft.move(flag, keyPath, true);
   }
+}
+
+/** Keeps a Service that the source exposes without TLS, which a topology must allow explicitly. */
+function plainText(draft: TopologyDraft): void {
+  const hasTls = draft.paths.some((keyPath) => keyPath.startsWith('tls.'));
+  if (hasTls || !isExposed(draft.get('access.master.type'))) return;
+  draft.adjust(
+    'allowPlainText',
+    true,
+    "As in the source, passwords and data leave the cluster unencrypted. Prefer 'tls'.",
+  );
 }
 
 /** Reuses the old installation's ServiceAccount, unless the chart created it and would delete it on uninstall. */

@@ -8,6 +8,7 @@ import { objectsIn, topologiesIn, withoutNamespace } from '../shared/manifest-in
 import { refusalFindings } from '../status/refused-pods.js';
 import type { TopologyPair } from './compare.js';
 import type { DiffFinding } from './finding.js';
+import { volumesOf } from './objects.js';
 
 /** The kinds of object that the rules read. Pods are read only for their readiness. */
 const KINDS = ['statefulsets', 'deployments', 'services', 'configmaps', 'networkpolicies', 'pods'];
@@ -25,7 +26,12 @@ export async function readCluster(
   // Leftover objects do not count as a topology if the servers' StatefulSet is gone.
   const before = (topologiesIn(items).get(name) ?? []).map(withoutNamespace);
   const own = objects.filter(({ metadata }) => topologyOf(metadata.labels) === name);
-  const fetched = await fetchExisting(name, own, place, signal);
+  const fetched = await fetchExisting(
+    name,
+    before.length > 0 ? own : [...own, ...own.flatMap(volumesOf)],
+    place,
+    signal,
+  );
   return { before, ...fetched, ...(await tryPods(own, before.length > 0, kubectl, signal)) };
 }
 

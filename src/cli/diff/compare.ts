@@ -7,7 +7,7 @@ import type { ManifestFile } from '../shared/manifests.js';
 import { listed, roundedSize } from '../shared/phrases.js';
 import { CLIENTS } from './clients.js';
 import { AREAS, type DiffFinding, type DiffRule, type DiffSides, type Fact, ifBoth } from './finding.js';
-import { byName, clusterChanges, manifestChanges, type ObjectChanges } from './objects.js';
+import { byName, clusterChanges, manifestChanges, type ObjectChanges, volumesOf } from './objects.js';
 import { PODS, podTemplateOf } from './pods.js';
 import { TOPOLOGY } from './topology.js';
 import { TopologyManifest } from './topology-manifest.js';
@@ -211,10 +211,15 @@ export function compare(pair: TopologyPair): Comparison {
 function* collisions({ after, existing }: DiffSides): Generator<DiffFinding> {
   const isOwn = ({ metadata }: KubeObject) => topologyOf(metadata.labels) === after.name;
   const own = byName(after.objects.filter(isOwn));
+  const volumes = byName([...own.values()].flatMap(volumesOf));
   for (const name of byName(existing.filter((object) => !isOwn(object))).keys()) {
     const message = `An apply overwrites the ${name}, which does not belong to this topology`;
     const advice = 'Rename that object, or the topology if it is not deployed yet';
-    if (own.has(name)) yield { area: 'topology', kind: 'danger', field: 'metadata.name', message, advice };
+    const danger = { area: 'topology', kind: 'danger', field: 'metadata.name' } as const;
+    if (own.has(name)) yield { ...danger, message, advice };
+    if (!volumes.has(name)) continue;
+    const adoption = `A pod would mount and write to the ${name}, which does not belong to this topology`;
+    yield { ...danger, message: adoption, advice: 'Choose another name for the topology' };
   }
 }
 

@@ -3,7 +3,7 @@
 import { amountOf } from '../../constructs/schema/quantities.js';
 import { isMapping } from '../../constructs/schema/value-kind.js';
 import { HASHED_INVENTORY_ANNOTATION, INVENTORY_ANNOTATION, parseInventory } from '../../contract/inventory.js';
-import { isServerSet, type KubeObject } from '../shared/kubernetes.js';
+import { isServerSet, type KubeObject, type Workload } from '../shared/kubernetes.js';
 import { textOf } from './topology-manifest.js';
 
 /** The added, changed and removed objects, such as `Service cache`. */
@@ -11,6 +11,19 @@ export type ObjectChanges = Readonly<Record<'new' | 'changed' | 'gone', readonly
 
 export function byName(objects: readonly KubeObject[]): Map<string, KubeObject> {
   return new Map(objects.map((object) => [`${object.kind} ${object.metadata.name}`, object]));
+}
+
+/** Returns the PVCs that the pods of a StatefulSet mount. Kubernetes uses any existing PVC with such a name. */
+export function volumesOf(object: KubeObject): KubeObject[] {
+  const { replicas = 1, volumeClaimTemplates = [] } = (object as Partial<Workload>).spec ?? {};
+  const { name, namespace } = object.metadata;
+  return volumeClaimTemplates.flatMap((claim) =>
+    Array.from({ length: replicas }, (_, ordinal) => ({
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: `${claim.metadata.name}-${name}-${ordinal}`, ...(namespace && { namespace }) },
+    })),
+  );
 }
 
 /** Compares two versions of the manifests. */

@@ -122,7 +122,7 @@ export type AuthSource =
  * A password is never generated at synth time, because it would change with every synth and end up in version control.
  *
  * @example
- * new RedisSentinel(chart, 'Cache', { auth: Auth.fromSecret('cache-auth', { users: [{ name: 'shop' }] }) });
+ * new RedisSentinel(chart, 'Cache', { name: 'cache', auth: Auth.fromSecret('cache-auth', { users: [{ name: 'shop' }] }) });
  */
 export class Auth {
   /**

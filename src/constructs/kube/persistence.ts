@@ -77,7 +77,7 @@ export interface PersistenceOptions extends VolumeOptions {
  * claim.
  *
  * @example
- * new RedisSentinel(chart, 'Cache', { persistence: Persistence.appendOnly({ size: Size.gibibytes(20) }) });
+ * new RedisSentinel(chart, 'Cache', { name: 'cache', persistence: Persistence.appendOnly({ size: Size.gibibytes(20) }) });
  */
 export class Persistence {
   /**

@@ -49,6 +49,7 @@ export interface ExternalTlsOptions {
  *
  * @example
  * new RedisSentinel(chart, 'Cache', {
+ *   name: 'cache',
  *   migrateFrom: ExternalRedis.server('redis-master.legacy:6379', { password: { secret: 'legacy-auth' } }),
  * });
  */

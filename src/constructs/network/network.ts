@@ -64,7 +64,7 @@ export interface ClientNetworkOptions extends OpenNetworkOptions {
  * The NetworkPolicies of the topology. They take effect only if the cluster's network plugin enforces policies.
  *
  * @example
- * new RedisSentinel(chart, 'Cache', { network: Network.clients({ namespaces: ['shop'] }) });
+ * new RedisSentinel(chart, 'Cache', { name: 'cache', network: Network.clients({ namespaces: ['shop'] }) });
  */
 export class Network {
   /**

@@ -87,7 +87,7 @@ export function* secretKeyRules(path: Violation['path'], key: string, byDefault:
  *
  * @example
  * try {
- *   new RedisSentinel(chart, 'Cache', { servers: 2 });
+ *   new RedisSentinel(chart, 'Cache', { name: 'cache', servers: 2 });
  * } catch (error) {
  *   if (!(error instanceof TopologyValidationError)) throw error;
  *   for (const { path, message } of error.violations) console.error(path.join('.'), message);

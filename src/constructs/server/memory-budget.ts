@@ -256,7 +256,7 @@ export function describeBudget({ backlog, clients, replicas, fork, process }: Me
  * The Redis `maxmemory` limit. It covers the data, the replication backlog and the client buffers.
  *
  * @example
- * new RedisSentinel(chart, 'Cache', { memory: Size.gibibytes(2), maxmemory: Maxmemory.percent(60) });
+ * new RedisSentinel(chart, 'Cache', { name: 'cache', memory: Size.gibibytes(2), maxmemory: Maxmemory.percent(60) });
  */
 export class Maxmemory {
   /** A percentage of the server container's `memory`. It must be an integer. */

@@ -63,6 +63,11 @@ export interface CertManagerOptions extends TlsOptions {
    * work.
    */
   readonly issuer: IssuerReference;
+  /**
+   * The name of the Certificate and of its Secret. cert-manager overwrites an existing Secret of that name.
+   * @default - `<name>-redis-sentinel-tls`
+   */
+  readonly secretName?: string;
   /** The lifetime of the certificate. @default - cert-manager's default of 90 days */
   readonly duration?: Duration;
   /**
@@ -84,7 +89,7 @@ export type TlsSource =
  * Sentinels return the DNS names of the servers instead of IP addresses, so that clients can verify the certificate.
  *
  * @example
- * new RedisSentinel(chart, 'Cache', { tls: Tls.certManager({ issuer: { name: 'internal-ca' } }) });
+ * new RedisSentinel(chart, 'Cache', { name: 'cache', tls: Tls.certManager({ issuer: { name: 'internal-ca' } }) });
  */
 export class Tls {
   /**
@@ -98,7 +103,7 @@ export class Tls {
 
   /**
    * Creates a cert-manager `Certificate` for all DNS names of the topology. The certificate is stored in the Secret
-   * `<name>-tls` and renewed automatically.
+   * `<name>-redis-sentinel-tls` and renewed automatically.
    * @param props Certificate options.
    */
   static certManager({ clients, transition, ...props }: CertManagerOptions): Tls {
@@ -171,8 +176,11 @@ export function addCertificate(scope: Construct, props: CertificateProps): void 
 
 export function tlsSecretOf(topology: string, tls: Tls): TlsSecret {
   const { source, keys } = tls;
-  const name = source.kind === 'secret' && source.name !== undefined ? source.name : objectNames(topology).tls;
-  return { name, keys };
+  const names = objectNames(topology);
+  return {
+    name: source.kind === 'secret' ? (source.name ?? names.tls) : (source.secretName ?? names.certificate),
+    keys,
+  };
 }
 
 /**

@@ -33,7 +33,7 @@ import { type TlsProps, tlsKeys } from './props/tls.js';
 import { type VerificationProps, verificationKeys } from './props/verification.js';
 import { Sentinels } from './sentinels.js';
 
-/** The props of `RedisSentinel`. All are optional, and they have the same names as the keys of a topology file. */
+/** The props of `RedisSentinel`. They have the same names as the keys of a topology file. */
 export interface RedisSentinelProps
   extends NamingProps,
     EngineProps,

@@ -1,6 +1,6 @@
 import VERSION from 'package:version';
-import { ApiObject, Chart } from 'cdk8s';
-import type { Construct, IConstruct } from 'constructs';
+import { ApiObject, type Chart } from 'cdk8s';
+import type { Construct } from 'constructs';
 import {
   formatInventory,
   HASH_SUFFIX,
@@ -9,11 +9,11 @@ import {
   type InventoryEntry,
   VERSION_ANNOTATION,
 } from '../../contract/inventory.js';
-import { objectNames, TOPOLOGY } from '../../contract/names.js';
 import { clientVariables } from '../access/client-facts.js';
 import { addConfigMap, metadata } from '../kube/objects.js';
 import { holdsPrograms } from '../kube/program.js';
 import type { TopologyResource, TopologyService, TopologyWorkload } from '../kube/resource.js';
+import { ownObjectsOf, rejectNameCollisions } from './final/collisions.js';
 import { FinalValidation } from './final/validation.js';
 import { addMounts, type Mounts } from './parts/context.js';
 import { addBackups, addBridge, addMover } from './parts/feeders.js';
@@ -28,6 +28,7 @@ import {
   addSentinels,
   addServers,
 } from './parts/workloads.js';
+import { mayBeExposed } from './props/tls.js';
 import type { RedisSentinelProps } from './props.js';
 import { type RedisSentinelAttributes, RedisSentinelReference } from './redis-sentinel-reference.js';
 import { SUMMARY_ANNOTATION, summaryOf } from './summary.js';
@@ -126,7 +127,7 @@ export class RedisSentinel extends RedisSentinelReference {
     addBackups(context, this.mounts);
     if (settings.verification) this.verification = addVerification(context, this.mounts, settings.verification);
 
-    this.validation = new FinalValidation(this, context.objects, topologyWarnings(props));
+    this.validation = new FinalValidation(this, context.objects, topologyWarnings(props), mayBeExposed(settings));
     this.node.addValidation(this.validation);
   }
 
@@ -167,59 +168,6 @@ export class RedisSentinel extends RedisSentinelReference {
     }
     const programs = this.context.objects.filter((object) => object.chart !== chart && holdsPrograms(object.generated));
     for (const program of programs) program.moveTo(chart);
-  }
-}
-
-/** The topologies of each app, keyed by the root construct. */
-const PLACED = new WeakMap<IConstruct, RedisSentinel[]>();
-
-/**
- * Adds a validation that fails if two topologies of an app create the same StatefulSet in the same namespace. The
- * topology that is applied later would silently take over the other topology's servers and volumes. It also fails if
- * the topology's chart has another object with the kind and name of one of the topology's.
- */
-function rejectNameCollisions(topology: RedisSentinel): void {
-  const { root } = topology.node;
-  const all = PLACED.get(root) ?? [];
-  PLACED.set(root, [...all, topology]);
-  topology.node.addValidation({
-    // Only earlier topologies are compared, so that each collision is reported once.
-    validate: () => [...all.flatMap((other) => collision(other, topology)), ...duplicatesOf(topology)],
-  });
-}
-
-function collision(one: RedisSentinel, other: RedisSentinel): string[] {
-  const { namespace } = one.settings;
-  const shared = statefulSets(one).find((name) => statefulSets(other).includes(name));
-  if (shared === undefined || namespace !== other.settings.namespace) return [];
-  const place = namespace === undefined ? 'the same namespace' : `namespace '${namespace}'`;
-  return [
-    `The topologies at ${one.node.path} and ${other.node.path} both create the StatefulSet '${shared}' in ${place}. If they are for different clusters, use one App for each cluster. Otherwise, change the 'name' or the namespace of a topology that is not deployed yet, because a renamed topology starts with empty volumes.`,
-  ];
-}
-
-function statefulSets({ settings: { name, hasSeparateSentinels } }: RedisSentinel): string[] {
-  const { servers, sentinels } = objectNames(name);
-  return hasSeparateSentinels ? [servers, sentinels] : [servers];
-}
-
-/** Returns the objects that a topology has created below itself. The user may have added others. */
-function ownObjectsOf({ node, settings }: RedisSentinel): ApiObject[] {
-  const objects = node.findAll().filter((child) => ApiObject.isApiObject(child));
-  return objects.filter(({ metadata }) => metadata.getLabel(TOPOLOGY) === settings.name);
-}
-
-function* duplicatesOf(topology: RedisSentinel): Generator<string> {
-  const [own, chart] = [ownObjectsOf(topology), Chart.of(topology)];
-  for (const other of chart.node.findAll()) {
-    if (!ApiObject.isApiObject(other) || other.chart !== chart) continue;
-    const similar = own.filter(({ kind, apiGroup }) => kind === other.kind && apiGroup === other.apiGroup);
-    // `collision` reports a second topology of the same name.
-    if (similar.length === 0 || other.metadata.getLabel(TOPOLOGY) === topology.settings.name) continue;
-    // Patches and resolvers can rename an object, unless it belongs to a topology.
-    const { name, namespace } = other.metadata.getLabel(TOPOLOGY) ? other.metadata : other.toJson().metadata;
-    if (!similar.some((one) => one.name === name && one.metadata.namespace === namespace)) continue;
-    yield `${other.node.path} and the topology both create the ${other.kind} '${name}'. Rename that object, or the topology if it is not deployed yet. Otherwise, one object overwrites the other.`;
   }
 }
 

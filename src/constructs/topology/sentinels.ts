@@ -21,7 +21,7 @@ export interface SeparateSentinelsOptions {
  * The placement of the Sentinels: in the servers' pods, or in their own.
  *
  * @example
- * new RedisSentinel(chart, 'Cache', { profile: Profile.ASYNC, servers: 2, sentinels: Sentinels.separate({ count: 3 }) });
+ * new RedisSentinel(chart, 'Cache', { name: 'cache', profile: Profile.ASYNC, servers: 2, sentinels: Sentinels.separate({ count: 3 }) });
  */
 export class Sentinels {
   /**

@@ -19,7 +19,7 @@ import { resourceRules } from './props/resource-rules.js';
 import { dataSizeRules, type ResourceSettings, resolveResources } from './props/resources.js';
 import { lagRules, resolveSafety, type SafetySettings, strictRules, writeSafetyRules } from './props/safety.js';
 import { resolveStandby, type StandbySettings, standbyRules } from './props/standby.js';
-import { type TlsSettings, tlsRules } from './props/tls.js';
+import { plainTextRules, type TlsSettings, tlsRules } from './props/tls.js';
 import { resolveVerification, type VerificationSettings, verificationRules } from './props/verification.js';
 import type { NamedProps } from './props.js';
 
@@ -73,6 +73,7 @@ export const Topology = {
       ...accessRules(settings, props),
       ...externalRules(settings),
       ...standbyRules(settings),
+      ...plainTextRules(settings),
       ...backupRules(settings),
       ...expansionRules(settings),
       ...podRules(settings),
@@ -98,6 +99,7 @@ function applyDefaults(props: NamedProps): TopologySettings {
     ...resolveFailover(props, profile),
     ...resolveAuth(props),
     tls: props.tls,
+    allowPlainText: props.allowPlainText,
     ...resolveNetwork(props),
     ...resolveMetrics(props),
     ...resolveAccess(props),

@@ -23,7 +23,7 @@ export interface DrillOptions {
  * the master of a running topology, so all clients reconnect once.
  *
  * @example
- * new RedisSentinel(chart, 'Cache', { verification: { drill: Drill.switchover() } });
+ * new RedisSentinel(chart, 'Cache', { name: 'cache', verification: { drill: Drill.switchover() } });
  */
 export class Drill {
   /** Starts a switchover. The drill fails if any acknowledged write is lost. */

@@ -40,7 +40,7 @@ export const OLDEST_DURABLE_VERSION: Record<EngineKind, string> = { ...OLDEST_VE
  * The server software (Redis or Valkey) and its version. `RedisSentinel` validates the version and any image digest.
  *
  * @example
- * new RedisSentinel(chart, 'Cache', { engine: Engine.valkey('8.1') });
+ * new RedisSentinel(chart, 'Cache', { name: 'cache', engine: Engine.valkey('8.1') });
  */
 export class Engine {
   /**

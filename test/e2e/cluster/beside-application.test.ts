@@ -159,7 +159,8 @@ it("a topology with its application's name is installed, repaired, pruned and un
   await shell.until('cdkrs prune shop', /shop-config-/);
   await expectUnharmed();
 
-  await shell.must(example('docs/day-2.md', 'delete -f dist/', { production: 'shop' }));
+  await shell.must(example('docs/day-2.md', 'get -f dist/', { production: 'shop' }));
+  await shell.must(example('docs/day-2.md', 'delete pvc -l', { production: 'shop' }));
   synthesize(shell);
   await shell.must('kubectl apply -f dist/ && kubectl rollout status deployment/shop');
   await expectUnharmed();

@@ -82,7 +82,8 @@ describe('the documented commands', () => {
     expect(await configs()).toHaveLength(2);
 
     expect(await names('pvc')).toHaveLength(4);
-    await shell.must(example('docs/day-2.md', 'delete -f dist/', WITH_TOPOLOGY_FILE));
+    await shell.must(example('docs/day-2.md', 'get -f dist/', WITH_TOPOLOGY_FILE));
+    await shell.must(example('docs/day-2.md', 'delete pvc -l', WITH_TOPOLOGY_FILE));
     expect((await names('pvc,configmaps,secrets,jobs')).filter((name) => !name.includes('kube-root-ca'))).toEqual([
       'persistentvolumeclaim/postgres',
       'configmap/postgres',

@@ -18,7 +18,8 @@ const WRONG_IMAGE = 'images: { redis: "localhost/missing:8.2.10" }\nredisConfig:
 const TOO_MUCH_CPU = 'resources: { redis: { cpu: 64 } }\nredisConfig: { hz: 20 }\n';
 const PROXIES = 'access: { master: true }\n';
 const exposed = (tool: Tool) =>
-  `access: { master: true, external: { host: redis.example.com, firstPort: ${tool === 'flux' ? 30066 : 30076} } }
+  `allowPlainText: true
+access: { master: true, external: { host: redis.example.com, firstPort: ${tool === 'flux' ? 30066 : 30076} } }
 network: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }\n`;
 
 /** The documented limit from the push of a revert to a healthy topology. */

@@ -10,7 +10,7 @@ const TOPOLOGY = 'profile: async\nmemory: 256Mi\n';
 const BACKUP = 'backup: { schedule: "0 3 * * *", to: "s3:bucket/west", continuous: true }\n';
 
 const standbyOf = ({ kubectl }: Deployment) =>
-  `standbyOf: { server: "cache-bridge.${kubectl.namespace}.svc.cluster.local:8390", from: [{ namespaceSelector: {} }] }\n`;
+  `allowPlainText: true\nstandbyOf: { server: "cache-bridge.${kubectl.namespace}.svc.cluster.local:8390", from: [{ namespaceSelector: {} }] }\n`;
 
 it('a FLUSHALL that reached both sites is undone on the standby, after the active site is lost', async () => {
   const [east, west] = await Promise.all([prepare('lost', TOPOLOGY), prepare('restored', TOPOLOGY + BACKUP)]);

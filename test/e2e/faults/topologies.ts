@@ -21,6 +21,7 @@ const PROFILES: Record<ProfileName, Profile> = {
 };
 
 const EXTERNAL_ACCESS = {
+  allowPlainText: true,
   access: { external: { host: EXTERNAL_HOST, firstPort: numbered('FAULT_FIRST_PORT', 30100) } },
   network: Network.clients({ from: [{ ipBlock: { cidr: '0.0.0.0/0' } }] }),
 };

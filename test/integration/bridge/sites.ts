@@ -39,7 +39,10 @@ export class Site implements SiteBridge {
   }
 
   static async create(name: string, props: RedisSentinelProps, context?: AgentContext): Promise<Site> {
-    const rehearsal = await rehearsed({ standbyOf: { server: 'other.example.com' }, ...props }, context);
+    const rehearsal = await rehearsed(
+      { allowPlainText: true, standbyOf: { server: 'other.example.com' }, ...props },
+      context,
+    );
     const port = await freePort();
     return new Site(name, rehearsal, await Link.to({ endpoint: { host: '127.0.0.1', port } }), port);
   }

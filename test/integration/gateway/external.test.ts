@@ -10,7 +10,11 @@ import { hasOpenssl } from '../../support/openssl.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
 
 const HOST = 'redis.example.com';
-const EXPOSED: RedisSentinelProps = { network: Network.open(), access: { external: { host: HOST, firstPort: 30100 } } };
+const EXPOSED: RedisSentinelProps = {
+  allowPlainText: true,
+  network: Network.open(),
+  access: { external: { host: HOST, firstPort: 30100 } },
+};
 
 function askSentinel({ endpoints }: Rehearsal, port: number, query: string, tls: TlsConnectOptions | undefined) {
   const endpoint = {

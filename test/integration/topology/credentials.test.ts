@@ -63,6 +63,7 @@ const PROPS: RedisSentinelProps = {
   backup: { schedule: '0 3 * * *', to: 's3:bucket' },
   metrics: { exporter: {} },
   network: Network.open(),
+  allowPlainText: true,
   access: { external: { host: 'redis.example.com', firstPort: 30100 } },
   // The slow log then has every command of the agents and Sentinels.
   redisConfig: { 'slowlog-log-slower-than': 0, 'slowlog-max-len': 20_000 },
@@ -112,7 +113,7 @@ async function loginPortsOf({ rehearsal, master, replica }: Topology): Promise<R
   const { addressOf, serverPort, sentinelPort, frontPort } = rehearsal.endpoints;
   const on = (pod: string, ...ports: number[]) => ports.map((port) => ({ host: addressOf(pod), port }));
   const relays = frontPort ? [...on(master, REDIS_PORT), ...on(replica, RELAY_READ_PORT)] : [];
-  const standby = objectsOf({ auth: PROPS.auth, standbyOf: { server: 'other.example.com' } });
+  const standby = objectsOf({ auth: PROPS.auth, allowPlainText: true, standbyOf: { server: 'other.example.com' } });
   const { bridge } = readBridgeSettings(feederEnvironment(standby, 'bridge', NEW));
   const migration = objectsOf({ auth: PROPS.auth, migrateFrom: ExternalRedis.server('source.example.com') });
   const mover = readEnvironment(feederEnvironment(migration, 'mover', NEW), feederOptions);

@@ -39,7 +39,8 @@ function synth(props: Partial<VerificationJobProps> = {}) {
   return { construct, job, pod: job.spec.template, container, configMap: find('ConfigMap') };
 }
 
-const validate = (verification: VerificationOptions) => new RedisSentinel(Testing.chart(), 'cache', { verification });
+const validate = (verification: VerificationOptions) =>
+  new RedisSentinel(Testing.chart(), 'cache', { name: 'cache', verification });
 
 const NAME = /^cache-verify-[0-9a-f]{8}$/;
 

@@ -86,6 +86,7 @@ import { Deployment } from '${plus}';
 import { Auth, type BindOptions, Profile, RedisSentinel, type RedisSentinelProps } from 'cdk8s-redis-sentinel';
 
 const props: RedisSentinelProps = {
+  name: 'cache',
   profile: Profile.STRICT,
   memory: Size.gibibytes(2),
   auth: Auth.fromSecret('shop-auth'),

@@ -87,7 +87,7 @@ describe('moveProgramsTo()', () => {
 
   test('refuses a chart that would put them into another namespace', () => {
     const app = Testing.app();
-    const cache = new RedisSentinel(new Chart(app, 'app'), 'Cache');
+    const cache = new RedisSentinel(new Chart(app, 'app'), 'Cache', { name: 'cache' });
     expect(() => cache.moveProgramsTo(new Chart(app, 'programs', { namespace: 'other' }))).toThrow(/same namespace/);
   });
 });
@@ -105,7 +105,7 @@ describe('the output of a cdk8s app', () => {
     const cwd = folderWith();
     const app = new App({ outdir: join(cwd, 'dist') });
     const chart = new Chart(app, 'app');
-    for (const id of ['A', 'B', 'C', 'D']) new RedisSentinel(chart, id);
+    for (const id of ['A', 'B', 'C', 'D']) new RedisSentinel(chart, id, { name: `app-${id.toLowerCase()}` });
     app.synth();
     expect(run(['diff', 'dist', 'dist'], { cwd }).stdout).toBe('4 topologies: no change\nall\n');
   });

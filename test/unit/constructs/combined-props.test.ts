@@ -38,7 +38,7 @@ const SUBJECTS: readonly (readonly RedisSentinelProps[])[] = [
   [{ access: { master: true, read: true } }],
   [{ metrics: { exporter: true, rules: true } }],
   [{ backup: { schedule: '@daily', to: 's3:a', continuous: true } }, { restore: { from: 's3:a/b' } }],
-  [{ migrateFrom: ExternalRedis.server('old') }, { standbyOf: { server: 'other' } }],
+  [{ migrateFrom: ExternalRedis.server('old') }, { allowPlainText: true, standbyOf: { server: 'other' } }],
   [{ verification: true }, { verification: { image: 'docker.io/library/node:24' } }],
   [{ podTemplate: (spec) => ({ ...spec, priorityClassName: 'high' }) }],
 ];

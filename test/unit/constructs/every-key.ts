@@ -1,6 +1,7 @@
 const ASYNC = 'profile: async\n';
 const RESTORE = (more: string) => `restore: { from: s3:a${more} }`;
-const EXTERNAL = (keys = '') => `network: open\naccess: { external: { host: a.example, firstPort: 30020, ${keys} } }\n`;
+const EXTERNAL = (keys = '') =>
+  `allowPlainText: true\nnetwork: open\naccess: { external: { host: a.example, firstPort: 30020, ${keys} } }\n`;
 const BACKUP = (more: string) => `backup: { schedule: "0 3 * * *", to: s3:a${more} }`;
 
 /**
@@ -140,6 +141,8 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   'tls.secret.keys.ca': ['tls: { secret: {} }', 'tls: { secret: { keys: { ca: a } } }'],
   ...ofCertManager('issuer.name', '{ issuer: { name: b } }'),
   ...ofCertManager('issuer.kind', '{ issuer: { name: a, kind: ClusterIssuer } }'),
+  ...ofCertManager('secretName', '{ issuer: { name: a }, secretName: b }'),
+  allowPlainText: ['access: { master: true }', 'allowPlainText: true\naccess: { master: { type: NodePort } }'],
   ...ofCertManager('duration', '{ issuer: { name: a }, duration: 24h }'),
   ...ofCertManager('renewBefore', '{ issuer: { name: a }, renewBefore: 8h }'),
   'tls.clients': ['tls: { secret: {} }', 'tls: { secret: {}, clients: required }'],
@@ -287,7 +290,7 @@ function ofContainer(
 }
 
 function ofService(service: string): Record<string, readonly [string, string]> {
-  const given = (keys: string) => `access: { ${service}: { ${keys} } }`;
+  const given = (keys: string) => `allowPlainText: true\naccess: { ${service}: { ${keys} } }`;
   const lb = 'type: LoadBalancer';
   return {
     [`access.${service}.type`]: [given('annotations: {}'), given('type: NodePort')],
@@ -299,7 +302,7 @@ function ofService(service: string): Record<string, readonly [string, string]> {
 }
 
 function ofStandby(): Record<string, string | readonly [string, string]> {
-  const site = (keys = '') => `standbyOf: { server: west${keys && `, ${keys}`} }`;
+  const site = (keys = '') => `allowPlainText: true\nstandbyOf: { server: west${keys && `, ${keys}`} }`;
   const tls = (keys: string) => [site('tls: { name: a }'), site(`tls: { name: a, ${keys} }`)] as const;
   const balancer = 'type: LoadBalancer';
   const service = (keys: string) =>

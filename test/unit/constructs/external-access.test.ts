@@ -4,7 +4,7 @@ import { type PlainObject, synth } from './synth.js';
 
 const network = Network.clients({ from: [{ ipBlock: { cidr: '10.0.0.0/8' } }] });
 const external = { host: 'redis.example.com', firstPort: 30100 };
-const EXPOSED: RedisSentinelProps = { network, access: { external } };
+const EXPOSED: RedisSentinelProps = { network, allowPlainText: true, access: { external } };
 
 /** Lists each external Service with its ports, as `port>target`. */
 function externalPorts(props: RedisSentinelProps): Record<string, string> {
@@ -75,7 +75,7 @@ describe('access.external', () => {
   ])('puts the host %s into the certificate', (host, field) => {
     const tls = Tls.certManager({ issuer: { name: 'ca' } });
     const { one } = synth({ network, namespace: 'caches', tls, access: { external: { ...external, host } } });
-    expect(one('Certificate', 'cache-tls').spec[field]).toContain(host);
+    expect(one('Certificate', 'cache-redis-sentinel-tls').spec[field]).toContain(host);
   });
 
   test.each<[string, RedisSentinelProps]>([

@@ -30,7 +30,7 @@ function objectsOf(chart: Chart, kind: string): PlainObject[] {
 }
 
 describe('the default name', () => {
-  const nameAt = (chart: Chart, id: string) => new RedisSentinel(chart, id).settings.name;
+  const nameAt = (chart: Chart, id: string) => new RedisSentinel(chart, id, { profile: Profile.CACHE }).settings.name;
 
   test.each([{}, { disableResourceNameHashes: true }])('is the name that cdk8s-plus would choose with %o', (props) => {
     expect(nameAt(chartOf(props), 'Cache')).toBe(new oldest.Secret(chartOf(props), 'Cache').name);
@@ -38,7 +38,8 @@ describe('the default name', () => {
 
   test('differs between two uses of a wrapper construct', () => {
     const chart = chartOf();
-    for (const id of ['Orders', 'Users']) new RedisSentinel(new Construct(chart, id), 'Cache');
+    for (const id of ['Orders', 'Users'])
+      new RedisSentinel(new Construct(chart, id), 'Cache', { profile: Profile.CACHE });
     const names = chart.toJson().map(({ kind, metadata }) => `${kind}/${metadata.name}`);
     expect(objectsOf(chart, 'StatefulSet')).toHaveLength(2);
     expect(new Set(names).size).toBe(names.length);
@@ -157,7 +158,7 @@ describe('a field that is passed to Kubernetes', () => {
     ['network: { from: [{ podSelector: { app: shop } }] }', "'network.from.0.podSelector.app' is unknown"],
     ['network: { from: [{ ipBlock: { cidr: 10.0.0.0/33 } }] }', 'must be a CIDR block'],
     ['network: { from: [{ ipBlock: { cidr: 10.0.0.0/8 }, podSelector: {} }] }', 'either an ipBlock or selectors'],
-    [egress('{ port: "443" }'), 'must be a port number'],
+    [egress('{ port: 70000 }'), 'must be a port number'],
     [egress('{ port: 443, endPort: 80 }'), 'must be a valid port range'],
   ])('is refused in %s', (text, message) => {
     expect(() => parseTopology('cache.yaml', text)).toThrow(message);

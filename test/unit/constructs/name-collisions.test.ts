@@ -28,7 +28,7 @@ describe('two topologies with the same name', () => {
   });
 });
 
-describe("another object in the topology's chart", () => {
+describe('another object in the app', () => {
   function shop(props: RedisSentinelProps = {}) {
     const chart = new Chart(new App(), 'shop', { namespace: 'shop' });
     const cache = new RedisSentinel(chart, 'cache', { name: 'shop', ...props });
@@ -50,7 +50,27 @@ describe("another object in the topology's chart", () => {
   ])('is refused if it is a second %s %s %s', (apiVersion, kind, name) => {
     const { add, synthesize } = shop({ metrics: { monitor: true } });
     add(apiVersion, kind, name);
-    expect(synthesize).toThrow(`shop/${kind}-${name} and the topology both create the ${kind} '${name}'. Rename`);
+    expect(synthesize).toThrow(
+      `shop/${kind}-${name} and the topology at shop/cache both create the ${kind} '${name}'. Rename`,
+    );
+  });
+
+  test.each([
+    ['apps/v1', 'StatefulSet', 'shop'],
+    ['v1', 'ConfigMap', 'shop-client'],
+    ['v1', 'Service', 'shop-0'],
+  ])('is refused if another chart of the app has the %s %s %s', (apiVersion, kind, name) => {
+    const { chart, synthesize } = shop();
+    const inChart = (namespace: string) =>
+      new ApiObject(new Chart(chart.node.root, `app-${namespace}`, { namespace }), 'Own', {
+        apiVersion,
+        kind,
+        metadata: { name },
+      });
+    inChart('elsewhere');
+    expect(synthesize).not.toThrow();
+    inChart('shop');
+    expect(synthesize).toThrow(`app-shop/Own and the topology at shop/cache both create the ${kind} '${name}'`);
   });
 
   test('is judged by its name after JSON patches', () => {
@@ -94,6 +114,7 @@ test.each<RedisSentinelProps>([
 ])("no two Services have equal selectors, which Gatekeeper's K8sUniqueServiceSelector refuses: %#", (props) => {
   const { all } = synth({
     ...props,
+    allowPlainText: true,
     access: { master: true, read: true, external: { host: 'redis.example.com', firstPort: 30_000 } },
     network: Network.open(),
     metrics: { monitor: { kind: 'ServiceMonitor' } },

@@ -224,7 +224,7 @@ test("the app's resolvers apply to the sidecar", () => {
     context.replaceValue(context.value.replace('docker.io', 'mirror.example'));
   };
   const chart = new Chart(new App({ resolvers: [{ resolve }] }), 'chart');
-  new RedisSentinel(chart, 'cache').bind(deployment(chart), { sidecar: true });
+  new RedisSentinel(chart, 'cache', { name: 'cache' }).bind(deployment(chart), { sidecar: true });
   expect(podOf(chart).proxy.image).toMatch(/^mirror.example\/library\/haproxy/);
 });
 

@@ -29,7 +29,7 @@ test('the bridge accepts the environment of its manifest', () => {
 
 test('the other site may only connect to the bridge', () => {
   const from = [{ ipBlock: { cidr: '10.9.0.0/16' } }];
-  const policies = synth({ standbyOf: { ...standbyOf, from } }).all('NetworkPolicy');
+  const policies = synth({ allowPlainText: true, standbyOf: { ...standbyOf, from } }).all('NetworkPolicy');
   const rules = policies.flatMap(({ spec }) => spec.ingress ?? []).filter((rule) => rule.from?.[0].ipBlock);
   expect(rules).toEqual([{ from, ports: [{ protocol: 'TCP', port: BRIDGE_PORT }] }]);
 });

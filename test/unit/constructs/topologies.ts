@@ -44,6 +44,7 @@ export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'migrateTo' | 'restor
   dataSize: Size.gibibytes(1),
   profile: Profile.ASYNC,
   auth: Auth.fromSecret('vault-password', { key: 'redis', sentinels: SentinelAuth.fromSecret('sentinel-password') }),
+  allowPlainText: true,
   tls: Tls.certManager({
     issuer: { name: 'ca', kind: 'ClusterIssuer' },
     duration: Duration.hours(1000),

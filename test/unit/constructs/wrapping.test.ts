@@ -72,7 +72,11 @@ describe('warnings', () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
     onTestFinished(() => warn.mockRestore());
     const app = new App();
-    new RedisSentinel(new Chart(app, 'shop'), 'Cache', { engine: Engine.redis('8.2.1'), metrics: { monitor: {} } });
+    new RedisSentinel(new Chart(app, 'shop'), 'Cache', {
+      name: 'cache',
+      engine: Engine.redis('8.2.1'),
+      metrics: { monitor: {} },
+    });
     app.synthYaml();
     const printed = (pattern: RegExp) => warn.mock.calls.filter(([line]) => pattern.test(line));
     expect(printed(/^warning: shop\/Cache: .*blocks Prometheus/)).toHaveLength(1);

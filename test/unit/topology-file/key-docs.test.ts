@@ -41,7 +41,7 @@ function manifestsOf(topology: unknown): string {
 
 describe('omitting a key gives the same manifests as its documented default', () => {
   // `allowInsecureAuth` does not appear in the manifests. It only affects validation, and has its own test below.
-  const cases = STATED_DEFAULTS.filter(({ key }) => key !== 'allowInsecureAuth');
+  const cases = STATED_DEFAULTS.filter(({ key }) => key !== 'allowInsecureAuth' && key !== 'allowPlainText');
 
   test.each(cases.map((each) => [`${each.key}: ${each.value} ${each.profile ?? ''}`, each] as const))(
     '%s',

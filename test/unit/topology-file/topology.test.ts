@@ -95,6 +95,7 @@ access:
   master: { type: LoadBalancer, annotations: { a: b }, loadBalancerClass: tailscale, loadBalancerSourceRanges: [10.0.0.0/8], nodePort: 30001, replicas: 3 }
   read: true
   sentinel: { annotations: { c: d } }
+allowPlainText: true
 tls: { secret: { name: d, keys: { ca: e } }, clients: optional, transition: prefer }
 clusterDomain: k8s.example.com
 defaultCpuLimit: 2
@@ -124,6 +125,7 @@ annotations: { contact: shop@example.com }
     dataSize: Size.mebibytes(100),
     profile: Profile.ASYNC,
     auth: Auth.fromSecret('a', { key: 'b', sentinels: SentinelAuth.fromSecret('c') }),
+    allowPlainText: true,
     tls: Tls.fromSecret('d', { clients: 'optional', transition: 'prefer', keys: { ca: 'e' } }),
     allowHashFieldTtls: true,
     internalSecret: 'shop-internal',

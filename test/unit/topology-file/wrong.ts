@@ -849,7 +849,7 @@ export const WRONG: readonly Wrong[] = [
     message: "1:11: 'access.primary' is unknown here. Use 'access: { master: true }'.",
   },
   {
-    topology: 'access: { master: { type: NodePort, externalTrafficPolicy: Local } }',
+    topology: 'access: { master: { type: NodePort, externalTrafficPolicy: Local } }\nallowPlainText: true',
     by: 'keys',
     message:
       "1:37: 'access.master.externalTrafficPolicy' is unknown here. This is not supported. Use a Service annotation if your provider has one, or patch the Service (such as 'masterService') in the TypeScript API.",
@@ -867,13 +867,13 @@ export const WRONG: readonly Wrong[] = [
       "1:23: 'access.sentinel.type' is unknown here. Sentinel would return in-cluster addresses, which external clients cannot reach. Use 'access: { external: { host: redis.example.com, firstPort: 30000 } }' instead.",
   },
   {
-    topology: 'access: { master: { type: NodePort, nodePort: 26379 } }',
+    topology: 'access: { master: { type: NodePort, nodePort: 26379 } }\nallowPlainText: true',
     by: 'rules',
     message:
       "1:47: 'access.master.nodePort' must be from 30000 to 32767, got '26379'. Choose a port in this range, or remove 'nodePort' to let Kubernetes choose.",
   },
   {
-    topology: 'access: { read: { type: NodePort, loadBalancerClass: tailscale } }',
+    topology: 'access: { read: { type: NodePort, loadBalancerClass: tailscale } }\nallowPlainText: true',
     by: 'rules',
     message:
       "1:54: 'access.read.loadBalancerClass' must not be set for a NodePort Service, got 'tailscale'. Set 'type: LoadBalancer', or remove 'loadBalancerClass'.",
@@ -885,19 +885,20 @@ export const WRONG: readonly Wrong[] = [
       "1:47: 'access.master.loadBalancerSourceRanges' must not be set for a ClusterIP Service, got '10.0.0.0/8'. Set 'type: LoadBalancer', or remove 'loadBalancerSourceRanges'.",
   },
   {
-    topology: 'access: { master: { type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.1] } }',
+    topology: 'access: { master: { type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.1] } }\nallowPlainText: true',
     by: 'rules',
     message:
       "1:68: 'access.master.loadBalancerSourceRanges' must contain CIDR blocks, got '10.0.0.1'. Write a range as 10.0.0.0/8, and a single address as 10.0.0.1/32.",
   },
   {
-    topology: 'access: { master: { type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/33] } }',
+    topology:
+      'access: { master: { type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/33] } }\nallowPlainText: true',
     by: 'rules',
     message:
       "1:68: 'access.master.loadBalancerSourceRanges' must contain CIDR blocks, got '10.0.0.0/33'. Write a range as 10.0.0.0/8, and a single address as 10.0.0.1/32.",
   },
   {
-    topology: 'access: { master: { type: LoadBalancer, loadBalancerClass: "AWS NLB" } }',
+    topology: 'access: { master: { type: LoadBalancer, loadBalancerClass: "AWS NLB" } }\nallowPlainText: true',
     by: 'rules',
     message:
       "1:60: 'access.master.loadBalancerClass' must have the format of a label key, got 'AWS NLB'. Use a name such as service.k8s.aws/nlb.",
@@ -915,7 +916,8 @@ export const WRONG: readonly Wrong[] = [
       "1:54: 'access.read.replicas' must equal 'access.master.replicas', got '3 and 2'. Remove one of them. The same proxies serve both Services.",
   },
   {
-    topology: 'access: { master: { type: NodePort, nodePort: 30001 }, read: { type: NodePort, nodePort: 30001 } }',
+    topology:
+      'access: { master: { type: NodePort, nodePort: 30001 }, read: { type: NodePort, nodePort: 30001 } }\nallowPlainText: true',
     by: 'rules',
     message:
       "1:90: 'access.read.nodePort' must differ from 'access.master.nodePort', got '30001'. Choose another port, or remove 'nodePort'.",

@@ -4,6 +4,7 @@ import { OWN_LABELS } from '../../../contract/names.js';
 import { outdatedImages, outdatedImageText } from '../../../contract/versions/outdated.js';
 import type { ManagedObject } from '../../kube/managed-object.js';
 import { allContainers } from '../../kube/pod-runtime.js';
+import { ALLOW_PLAIN_TEXT, isExposed } from '../props/tls.js';
 import { today } from '../warnings.js';
 import { fixed } from './comparison.js';
 import { breakingChanges } from './object-rules.js';
@@ -28,6 +29,8 @@ export class FinalValidation implements IValidation {
     private readonly topology: IConstruct,
     private readonly objects: readonly ManagedObject[],
     private readonly propWarnings: readonly string[],
+    /** Whether a patch may expose a Service outside the cluster. */
+    private readonly mayBeExposed: boolean,
   ) {}
 
   /** The warnings about the props, and about the final images. */
@@ -75,6 +78,10 @@ export class FinalValidation implements IValidation {
       if (kind !== 'ConfigMap' || generated.immutable) {
         const namespace = generated.metadata?.namespace ?? home;
         changes.push(...fixed('metadata.namespace', namespace, final.metadata?.namespace, "Set 'namespace' instead."));
+      }
+      if (kind === 'Service' && !this.mayBeExposed && isExposed(final.spec?.type)) {
+        const fix = `Set 'tls', ${ALLOW_PLAIN_TEXT}. Otherwise, passwords and data leave the cluster unencrypted.`;
+        changes.push({ change: `spec.type is ${final.spec.type}`, fix });
       }
       for (const { change, fix } of changes) yield `In the ${kind} '${name}', ${change}. ${fix}`;
     }

@@ -15,9 +15,8 @@ import {
 export interface NamingProps {
   /**
    * The name of the topology, and the prefix of every object's name. Renaming creates a new topology with empty
-   * volumes. In a cdk8s app, set the name before you store data, because the default name changes if the construct is
-   * moved.
-   * @default - the name of the topology file. In a cdk8s app, it is derived from the construct's path.
+   * volumes. In a cdk8s app, a topology with volumes must have a name.
+   * @default - the name of the topology file. In a cdk8s app without volumes, it is derived from the construct's path.
    */
   readonly name?: string;
   /**

@@ -1,7 +1,7 @@
 import type { TlsKeys } from '../../kube/pod-template.js';
 import { alternatives, type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration, seconds } from '../../schema/quantities.js';
-import { choice, required, text } from '../../schema/value-kind.js';
+import { choice, flag, required, text } from '../../schema/value-kind.js';
 import { objectNameRules, secretKeyRules, secretNameRules, type Violation, violation } from '../../schema/violation.js';
 import {
   type CertManagerOptions,
@@ -11,7 +11,9 @@ import {
   type TlsOptions,
   type TlsSecretOptions,
 } from '../../tls/tls.js';
+import type { AccessSettings } from './access.js';
 import type { NamingSettings } from './naming.js';
+import type { StandbySettings } from './standby.js';
 
 /** The TLS props of a topology. */
 export interface TlsProps {
@@ -22,6 +24,12 @@ export interface TlsProps {
    * Tls.certManager({ issuer: { name: 'internal-ca' } })
    */
   readonly tls?: Tls;
+  /**
+   * Allows passwords and data to leave the cluster unencrypted: through a LoadBalancer or NodePort Service,
+   * `access.external` or `standbyOf`. Set it only if that network is private or encrypted, such as a VPN.
+   * @default false
+   */
+  readonly allowPlainText?: boolean;
 }
 
 export type TlsSettings = TlsProps;
@@ -37,7 +45,7 @@ type IssuedProps = Omit<CertManagerOptions, keyof TlsOptions>;
 interface TlsFields extends TlsOptions {
   /** Reads the certificate from an existing Secret. */
   readonly secret?: TlsSecretFields;
-  /** Creates a Certificate, from which cert-manager creates and renews the Secret `<name>-tls`. */
+  /** Creates a Certificate, from which cert-manager creates and renews a Secret. */
   readonly certManager?: IssuedProps;
 }
 
@@ -58,7 +66,12 @@ const issuer = mapping<CertManagerOptions['issuer']>(
 );
 
 const certManager = mapping<IssuedProps>(
-  { issuer: required(issuer), duration: duration('2160h'), renewBefore: duration('720h') },
+  {
+    issuer: required(issuer),
+    secretName: text('cache-tls'),
+    duration: duration('2160h'),
+    renewBefore: duration('720h'),
+  },
   '{ issuer: { name: ca } }',
 );
 
@@ -71,7 +84,38 @@ export const tlsKeys: EntriesOf<TlsProps> = {
         ? Tls.certManager({ ...certManager, ...common })
         : Tls.fromSecret(secret?.name, { keys: secret?.keys, ...common }),
   ),
+  allowPlainText: flag(),
 };
+
+/** The second half of the fix for each connection that would leave the cluster unencrypted. */
+export const ALLOW_PLAIN_TEXT = "or set 'allowPlainText: true' if that network is private";
+
+/** Whether a Service of this type can be reached from outside the cluster. */
+export function isExposed(type: string | undefined): boolean {
+  return type === 'LoadBalancer' || type === 'NodePort';
+}
+
+/** Whether connections from outside the cluster are encrypted, or need not be. A transition still accepts plain text. */
+export function mayBeExposed({ tls, allowPlainText = false }: TlsSettings): boolean {
+  return allowPlainText || (tls !== undefined && tls.transition === undefined);
+}
+
+export function* plainTextRules(settings: TlsSettings & AccessSettings & StandbySettings): Generator<Violation> {
+  const { tls, allowPlainText, access, standbyOf } = settings;
+  const refusal = (path: string[], fix: string): Violation => ({
+    path,
+    message: `'${path.join('.')}' would send passwords and data out of the cluster unencrypted. ${fix}, ${ALLOW_PLAIN_TEXT}.`,
+  });
+  const fix = tls ? "Finish 'tls.transition' first" : "Set 'tls'";
+  if (!mayBeExposed(settings)) {
+    for (const name of ['master', 'read'] as const)
+      if (isExposed(access[name]?.type)) yield refusal(['access', name], fix);
+    if (access.external) yield refusal(['access', 'external'], fix);
+    if (standbyOf) yield refusal(['standbyOf'], standbyOf.tls ? fix : `${fix}, and add 'standbyOf.tls'`);
+  } else if (standbyOf && !standbyOf.tls && !allowPlainText) {
+    yield refusal(['standbyOf'], "Set 'standbyOf.tls'");
+  }
+}
 
 /** The shortest certificate lifetime that cert-manager accepts. */
 const MIN_DURATION_S = 3600;
@@ -89,6 +133,7 @@ export function* tlsRules({ tls, namespace }: TlsSettings & NamingSettings): Gen
   }
   const path = ['tls', 'certManager'];
   yield* objectNameRules([...path, 'issuer', 'name'], source.issuer.name, 'an Issuer or ClusterIssuer', 'issuer.name');
+  yield* secretNameRules([...path, 'secretName'], source.secretName);
   if (namespace === undefined) {
     yield {
       path,

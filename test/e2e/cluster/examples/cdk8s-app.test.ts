@@ -93,7 +93,8 @@ it('a new cdk8s app deploys a topology and a client, and follows the procedures 
   expect(await shell.must('cdkrs verify production')).toContain('production: healthy');
   await visit();
 
-  await shell.must(example('docs/day-2.md', 'delete -f dist/'));
+  await shell.must(example('docs/day-2.md', 'get -f dist/'));
+  await shell.must(example('docs/day-2.md', 'delete pvc -l'));
   const left = await shell.must('kubectl get deployments,statefulsets,services,pvc,secrets,jobs,configmaps -o name');
   expect(left.trim().split('\n')).toEqual([
     'deployment.apps/shop',

@@ -102,6 +102,7 @@ it('pruning deletes the old ConfigMap, and uninstalling deletes the rest', async
   expect((await configs()).length).toBeGreaterThan(1);
   await shell.must(example('docs/gitops.md', 'prune production', { ' -n redis': '' }));
   expect(await configs()).toHaveLength(1);
-  await shell.must(example('docs/day-2.md', 'delete -f dist/', WITH_TOPOLOGY_FILE));
+  await shell.must(example('docs/day-2.md', 'get -f dist/', WITH_TOPOLOGY_FILE));
+  await shell.must(example('docs/day-2.md', 'delete pvc -l', WITH_TOPOLOGY_FILE));
   expect(await names('statefulsets,services,pvc,secrets,jobs,configmaps')).toEqual(['configmap/kube-root-ca.crt']);
 });

@@ -19,7 +19,7 @@ const standbyOf = ({ kubectl }: Deployment) =>
   `{ server: "cache-bridge.${kubectl.namespace}.svc.cluster.local:8390", from: [{ namespaceSelector: {} }] }`;
 
 async function apply(site: Site, other: string): Promise<void> {
-  shell.write({ 'cache.yaml': `${TOPOLOGY}standbyOf: ${other}\n` });
+  shell.write({ 'cache.yaml': `${TOPOLOGY}allowPlainText: true\nstandbyOf: ${other}\n` });
   await shell.must(`cdkrs synth cache.yaml --stdout | kubectl --context ${site} apply -f -`);
 }
 

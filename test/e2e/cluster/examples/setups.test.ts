@@ -58,6 +58,7 @@ tls: { secret: { name: production-tls } }`;
 it.runIf(hasHelm)('a Helm release passes its test, and its Sentinels reply on node ports', async () => {
   const file = `name: production
 verification: true
+allowPlainText: true
 access: { external: { host: redis.example.com, firstPort: 30000 } }
 network: { from: [{ ipBlock: { cidr: 0.0.0.0/0 } }] }`;
   const { topology, shell } = await workspace('helm', file);
@@ -73,7 +74,9 @@ network: { from: [{ ipBlock: { cidr: 0.0.0.0/0 } }] }`;
   const outside = (script: string) =>
     shell.must(inPod('client', `cd /tmp; printf %s "$REDIS_PASSWORD" >password\n${script}`));
   const master = 'redis.example.com\n30001\n';
-  expect(await outside(example('docs/external-clients.md', 'redis-cli', node))).toBe(master);
+  expect(
+    await outside(example('docs/external-clients.md', 'redis-cli', { ...node, ' --tls --cacert ca.crt': '' })),
+  ).toBe(master);
   const askEach = `for address in $(echo "$REDIS_SENTINELS" | tr , ' '); do
     REDISCLI_AUTH=$(cat "$REDIS_PASSWORD_FILE") redis-cli -u "redis://$address" SENTINEL GET-MASTER-ADDR-BY-NAME "$REDIS_MASTER_NAME"
   done`;

@@ -19,7 +19,7 @@ import { appendOnlyFile, damageLastWrites, onVolume } from './volume.js';
 
 export const KINDS = {
   active: { backup: { schedule: '0 3 * * *', to: 's3:bucket' } },
-  standby: { standbyOf: { server: 'other.example.com' } },
+  standby: { allowPlainText: true, standbyOf: { server: 'other.example.com' } },
   target: RECEIVING,
 } satisfies Record<string, RedisSentinelProps>;
 export type TopologyKind = keyof typeof KINDS;

@@ -10,7 +10,7 @@ const SEPARATE = `${ASYNC}sentinels: { separate: { count: 3 } }\n`;
 const USERS = 'auth: { secret: {}, users: [{ name: shop }]';
 const durableTls = (stage: string) => `tls: { secret: {}, transition: ${stage} }`;
 const tls = (stage: string) => `${ASYNC}${durableTls(stage)}`;
-const STANDBY = 'standbyOf: { server: west }';
+const STANDBY = 'standbyOf: { server: west }\nallowPlainText: true';
 
 /** Topology changes and the findings that `diff` must report for them. */
 export const CASES: readonly Case[] = [
@@ -341,8 +341,8 @@ export const CASES: readonly Case[] = [
   ['clients: WAIT', STRICT, `${STRICT}servers: 5`, 'clients', 'change', /needs `WAIT 2` instead of `WAIT 1`/],
   [
     'clients: another external port',
-    'network: open\naccess: { external: { host: a.example, firstPort: 30100 } }',
-    'network: open\naccess: { external: { host: a.example, firstPort: 30200 } }',
+    'network: open\naccess: { external: { host: a.example, firstPort: 30100 } }\nallowPlainText: true',
+    'network: open\naccess: { external: { host: a.example, firstPort: 30200 } }\nallowPlainText: true',
     'clients',
     'change',
     /changes from a.example:30100 to a.example:30200/,
@@ -350,7 +350,7 @@ export const CASES: readonly Case[] = [
   [
     'clients: the master behind a node port',
     'access: { master: true }',
-    'access: { master: { type: NodePort } }',
+    'access: { master: { type: NodePort } }\nallowPlainText: true',
     'clients',
     'change',
     /cache-master is a NodePort/,
@@ -358,7 +358,7 @@ export const CASES: readonly Case[] = [
   [
     'clients: replicas behind a node port',
     'access: { read: true }',
-    'access: { read: { type: NodePort } }',
+    'access: { read: { type: NodePort } }\nallowPlainText: true',
     'clients',
     'change',
     /cache-read is a NodePort/,

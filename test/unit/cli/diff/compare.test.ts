@@ -29,7 +29,7 @@ describe('the findings for an edit', () => {
 
 it.each([
   ['', 'migrateTo: { server: new }'],
-  ['', 'standbyOf: { server: west }'],
+  ['', 'standbyOf: { server: west }\nallowPlainText: true'],
   ['restore: { from: s3:a }', 'restore: { from: s3:a }\nimages: { node: node:26 }'],
   ['', 'pod: { securityContext: { runAsUser: 1000 } }'],
   ['', 'modules: [redisbloom]'],

@@ -39,6 +39,12 @@ describe('an object that an apply would overwrite', () => {
     expect(status).toBe(3);
   });
 
+  test("is a danger if it is another application's volume", async () => {
+    const { status, stdout } = await diff(TEXT, undefined, [objectOf('PersistentVolumeClaim', 'data-cache-1')]);
+    expect(stdout).toMatch(/danger +A pod would mount and write to the PersistentVolumeClaim data-cache-1,/);
+    expect(status).toBe(3);
+  });
+
   test("is no danger if it is the topology's, or a Secret that the user has created", async () => {
     const result = await diff(TEXT, TEXT, [...objectsOf(TEXT), objectOf('Secret', 'cache-auth')]);
     expect(result).toMatchObject({ status: 0, stdout: 'cache: no change\n' });

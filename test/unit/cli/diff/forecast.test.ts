@@ -28,7 +28,12 @@ const SUBJECTS: readonly (readonly string[])[] = [
   ['namespace: a'],
   ['masterName: other'],
   ['access: { master: true }', 'sentinels: { separate: { count: 3 } }'],
-  ['standbyOf: { server: b }', 'standbyOf: none', 'migrateTo: { server: b }', 'migrateFrom: { server: b }'],
+  [
+    'standbyOf: { server: b }\nallowPlainText: true',
+    'standbyOf: none',
+    'migrateTo: { server: b }',
+    'migrateFrom: { server: b }',
+  ],
 ];
 
 const lines = fc.tuple(...SUBJECTS.map((values) => fc.option(fc.constantFrom(...values), { nil: '', freq: 2 })));
@@ -103,7 +108,7 @@ test.each([
   ['', users('{ name: a, keys: [a] }, { name: b, keys: [b] }')],
   ['', users('{ name: a }', 'used')],
   [users('{ name: a }', 'used'), users('{ name: a }', 'open')],
-  ['standbyOf: { server: b }', ''],
+  ['standbyOf: { server: b }\nallowPlainText: true', ''],
   ['profile: strict\nservers: 5', 'profile: strict'],
 ])("the forecast for the edit from '%s' to '%s' is consistent", (before, after) => {
   const text = forecast(before, after) as string;

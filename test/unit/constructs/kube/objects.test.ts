@@ -23,7 +23,10 @@ test('keeps quantities, named ports, clusterIP and the restartPolicy of a sideca
 
 test("keeps fields of any Kubernetes version from a user's podTemplate and JSON patches", () => {
   const resources = { limits: { cpu: '2' } };
-  const cache = new RedisSentinel(Testing.chart(), 'cache', { podTemplate: (spec) => ({ ...spec, resources }) });
+  const cache = new RedisSentinel(Testing.chart(), 'cache', {
+    name: 'cache',
+    podTemplate: (spec) => ({ ...spec, resources }),
+  });
   const servers = ApiObject.of(cache);
   servers.addJsonPatch(JsonPatch.add('/spec/updateStrategy/rollingUpdate', { maxUnavailable: '50%' }));
   expect(servers.toJson().spec).toMatchObject({

@@ -10,7 +10,7 @@ import { alertsOf, dashboardQueries, groupsOf, MONITORED, metricsIn } from './su
 import { programOf } from './support/programs.js';
 
 const PROMTOOL = programOf('promtool');
-const SITE = { ...MONITORED, standbyOf: { server: 'west' } };
+const SITE = { ...MONITORED, allowPlainText: true, standbyOf: { server: 'west' } };
 const [east, west] = [siteStatus('east'), siteStatus('west')];
 const STANDBY: BridgeStatus = { version: 1, state: 'following', text: '', site: west, peer: east, lagSeconds: 1 };
 

@@ -5,7 +5,7 @@ import { Maxmemory, Persistence, RedisSentinel, TopologyValidationError } from '
 
 function synthesize(props: object): unknown {
   const chart = new Chart(new App(), 'chart');
-  new RedisSentinel(chart, 'cache', props);
+  new RedisSentinel(chart, 'cache', { name: 'cache', ...props });
   return chart.toJson();
 }
 

@@ -20,7 +20,7 @@ test.each([
 });
 
 const backup = (keys: string) => `backup: { to: s3:a, ${keys} }`;
-const BALANCER = 'access: { master: { type: LoadBalancer } }';
+const BALANCER = 'access: { master: { type: LoadBalancer } }\nallowPlainText: true';
 
 test.each([
   [
@@ -36,7 +36,10 @@ test.each([
   ],
   ['redisConfig: { activedefrag: true }\nengine: { redis: "7.4.7" }', /activedefrag can crash redis before 8\.2\.2/],
   [BALANCER, /access\.master is a LoadBalancer, but .* blocks clients outside the cluster/],
-  ['access: { read: { type: NodePort } }\nnetwork: { from: [{ podSelector: {} }] }', /access\.read is a NodePort/],
+  [
+    'access: { read: { type: NodePort } }\nnetwork: { from: [{ podSelector: {} }] }\nallowPlainText: true',
+    /access\.read is a NodePort/,
+  ],
   [backup('schedule: "* 3 * * *"'), /backup\.schedule .* write '0 3 \* \* \*'/],
   [backup('schedule: "@daily", restoreTest: "*/5 5 * * 0"'), /backup\.restoreTest .* write '0 5 \* \* 0'/],
 ])('warns about %j', (text, expected) => {

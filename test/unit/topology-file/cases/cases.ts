@@ -101,6 +101,7 @@ ${EXPORTER}`,
 masterName: local
 persistence: { size: 50Gi }
 resources: { redis: { requests: { cpu: 250m, memory: 1Gi }, limits: { cpu: 1, memory: 2Gi } } }
+allowPlainText: true
 access: { external: { host: redis.example.com, firstPort: 30379 } }
 network: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }
 `,
@@ -203,6 +204,7 @@ masterName: primary
 spread: required
 resources: { sentinel: { cpu: 50m, memory: 128Mi }, exporter: { cpu: 20m } }
 network: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }
+allowPlainText: true
 access: { external: { host: redis.example.com, firstPort: 6379, type: LoadBalancer, loadBalancerClass: tailscale, annotations: { tailscale.com/expose: "true" } } }
 ${EXPORTER}`,
     found: (look) => [
@@ -243,7 +245,7 @@ ${EXPORTER}`,
   C24: {
     asked: 'bitnami/valkey: downAfterMilliseconds=10000, failoverTimeout=30000, networkPolicy.allowExternal=false',
     topology:
-      'profile: async\nengine: valkey\nmasterName: main\nfailover: { downAfter: 10s, failoverTimeout: 30s }\nnetwork: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }\naccess: { external: { host: redis.example.com, firstPort: 6379, type: LoadBalancer } }\n',
+      'profile: async\nengine: valkey\nmasterName: main\nfailover: { downAfter: 10s, failoverTimeout: 30s }\nallowPlainText: true\nnetwork: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }\naccess: { external: { host: redis.example.com, firstPort: 6379, type: LoadBalancer } }\n',
     found: ({ env, policy, externalService }) => [
       env.DOWN_AFTER_MS,
       env.FAILOVER_TIMEOUT_MS,
