@@ -6,6 +6,7 @@ import { objectsOf } from '../../integration/topology/support/rehearsed.js';
 import { check } from '../../support/load/checker.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
+import { Shell } from './support/documented.js';
 import { within } from './support/environment.js';
 import { Load } from './support/load.js';
 import type { KubeObject } from './support/objects.js';
@@ -43,7 +44,8 @@ it('switches from async to durable and back under load, without a restart of the
         timeout: ROLLOUT_SECONDS * 1000,
       });
       await deployment.ready(START_LIMIT);
-      await deployment.verify(START_LIMIT);
+      // Two verification pods must not take each other for applications.
+      await Promise.all([deployment.verify(START_LIMIT), new Shell(kubectl.namespace).must('cdkrs verify cache')]);
       windows.push(load.clock.there(profile.values.name, from, Date.now()));
     }
     const verdict = check(await load.stop(), windows);

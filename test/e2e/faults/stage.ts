@@ -28,7 +28,6 @@ export class Stage {
     const deployment = await Deployment.create(manifest, name);
     try {
       await deployment.apply();
-      if (profile === 'durable') await deployment.allowDirectAccess();
       const clients = await Clients.start(deployment);
       deployment.client = clients.first;
       await deployment.healthy(START);

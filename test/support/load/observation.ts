@@ -77,7 +77,9 @@ function sentinelDeviations(
   if (sentinel.flags !== 'master') found.push(`${who}: flags of the master are ${sentinel.flags}`);
   if (sentinel.quorum !== expected.quorum) found.push(`${who}: quorum ${sentinel.quorum}, not ${expected.quorum}`);
   const peers = Object.entries(expected.sentinels).flatMap(([host, peer]) => (host === sentinel.host ? [] : [peer]));
-  found.push(...peerDeviations(`${who}: replicas`, sentinel.replicas ?? [], replicas, 'slave'));
+  // In the durable profile, clients get the read port of each replica.
+  const listed = sentinel.replicas?.map((peer) => ({ ...peer, address: peer.address.replace(/:6381$/, ':6379') }));
+  found.push(...peerDeviations(`${who}: replicas`, listed ?? [], replicas, 'slave'));
   found.push(...peerDeviations(`${who}: other Sentinels`, sentinel.sentinels ?? [], peers, 'sentinel'));
   return found;
 }

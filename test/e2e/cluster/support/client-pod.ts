@@ -44,8 +44,6 @@ export interface ClientPodProps {
   /** Addresses as `host:port`, like `servers`. */
   readonly sentinels: readonly string[];
   readonly servers: readonly string[];
-  /** The Sentinels' own ports, behind the front of a `durable` topology. @default - `sentinels` */
-  readonly observedSentinels?: readonly string[];
   readonly masterName: string;
   /**
    * The sidecar proxy to add to the pod.
@@ -107,18 +105,13 @@ export class ClientPod {
 
   /** Returns the current state that each server and Sentinel reports. */
   async observe(): Promise<Observation> {
-    const access = this.accessThrough(this.props.observedSentinels ?? this.props.sentinels);
-    this.observer ??= this.kubectl.dialogue(this.name, NAME, ['node', PROGRAM, 'watch', ...access]);
+    this.observer ??= this.kubectl.dialogue(this.name, NAME, ['node', PROGRAM, 'watch', ...this.access]);
     return JSON.parse(await this.observer.ask()) as Observation;
   }
 
   /** The load program's options for connecting to the topology. */
   get access(): string[] {
-    return this.accessThrough(this.props.sentinels);
-  }
-
-  private accessThrough(sentinels: readonly string[]): string[] {
-    const { servers, masterName, tls } = this.props;
+    const { sentinels, servers, masterName, tls } = this.props;
     return [
       '--sentinels',
       sentinels.join(','),

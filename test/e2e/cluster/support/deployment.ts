@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
-import { clientLabels, OWNER_KEY, selector } from '../../../../src/contract/names.js';
 import { ADMIN_USER, derivedPassword } from '../../../../src/redis/internal-users.js';
 import { deviations, type Expectation } from '../../../support/load/observation.js';
 import { ClientPod } from './client-pod.js';
@@ -115,18 +114,6 @@ export class Deployment {
 
   async apply(objects: readonly KubeObject[] = this.manifest.objects): Promise<void> {
     await this.kubectl.apply(objects);
-  }
-
-  /** Allows the client pods to reach Sentinel's own port in a `durable` topology, which `healthy()` requires. */
-  async allowDirectAccess(): Promise<void> {
-    const { name } = this.manifest;
-    const ports = [{ port: Number(this.manifest.setting('SENTINEL_PORT')) }];
-    const spec = {
-      podSelector: { matchLabels: selector(name, 'server') },
-      ingress: [{ from: [{ podSelector: { matchLabels: clientLabels(name) } }], ports }],
-    };
-    const metadata = { name: `${name}-direct-access` };
-    await this.apply([{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec } as KubeObject]);
   }
 
   /** Issues a new certificate and writes it to the TLS Secret. Does nothing without TLS. */
@@ -296,11 +283,11 @@ export class Deployment {
       this.manifest.tls === undefined
         ? services.get(host)?.spec.clusterIP
         : `${host}.${this.kubectl.namespace}.svc.cluster.local`;
-    const addresses = (port: number, announcedPort = String(port)) =>
-      Object.fromEntries(hosts(this.manifest, port).map((host) => [host, `${announced(host)}:${announcedPort}`]));
+    const addresses = (port: number) =>
+      Object.fromEntries(hosts(this.manifest, port).map((host) => [host, `${announced(host)}:${port}`]));
     return {
       servers: addresses(6379),
-      sentinels: addresses(26379, this.manifest.setting('SENTINEL_PORT')),
+      sentinels: addresses(26379),
       quorum: Number(this.manifest.setting('QUORUM')),
     };
   }
@@ -308,7 +295,6 @@ export class Deployment {
 
 const endpoints = (manifest: RenderedTopology) => ({
   sentinels: hosts(manifest, 26379).map((host) => `${host}:26379`),
-  observedSentinels: hosts(manifest, 26379).map((host) => `${host}:${manifest.setting('SENTINEL_PORT')}`),
   servers: hosts(manifest, 6379).map((host) => `${host}:6379`),
 });
 
