@@ -1,5 +1,6 @@
 import { isMapping } from '../../constructs/schema/value-kind.js';
-import { canonicalDirective, neededCommand, whyManaged } from '../../constructs/server/managed-directives.js';
+import { canonicalDirective, whyManaged } from '../../constructs/server/managed-directives.js';
+import { neededCommand } from '../../constructs/server/needed-commands.js';
 import type { KeyPath, TopologyDraft } from './draft.js';
 import {
   type ConversionRule,
@@ -281,8 +282,7 @@ const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
 /** Adds a `rename-command` line to the draft. If the command cannot be renamed, returns the reason instead. */
 export function rename(draft: TopologyDraft, line: string, key: string): string | undefined {
   const needed = neededCommand(line);
-  if (needed !== undefined)
-    return `${needed} cannot be renamed or disabled, because the agent or the verification Job uses it`;
+  if (needed !== undefined) return `${needed} cannot be renamed or disabled, because the topology itself uses it`;
   const before = draft.get<string[]>('redisConfig.rename-command') ?? [];
   if (!before.includes(line)) draft.extend('redisConfig.rename-command', [...before, line], key);
   return undefined;

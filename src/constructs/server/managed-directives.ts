@@ -9,7 +9,13 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'bind-source-addr': 'The agent configures the addresses.',
   port: 'The other servers, the Services and the NetworkPolicies expect port 6379.',
   ...tlsDirectives(),
-  unixsocket: 'The relay of the durable profile uses it, and no other client could reach it.',
+  ...sameReason(
+    ['unixsocket', 'unixsocketperm', 'unixsocketgroup'],
+    "The pod's own containers use the server's Unix socket.",
+  ),
+  ...sameReason(['rdma-port', 'rdma-bind'], 'Clients could bypass the NetworkPolicy and the relay through RDMA.'),
+  'tls-auth-clients-user':
+    "Set 'auth.users' instead. The topology's components have a certificate too, and must not log in with it.",
   dir: 'The agent sets it to the data volume.',
   dbfilename: 'The agent expects the default name of the RDB file.',
   appenddirname: 'The agent expects the default names of the append-only files.',
@@ -64,8 +70,10 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'repl-ping-replica-period': 'The master must ping its replicas often enough for them to count as connected.',
   'min-replicas-to-write': "Set 'writeSafety.minReplicasToWrite' instead.",
   'min-replicas-max-lag': "Set 'writeSafety.maxLag' instead.",
+  'repl-compression': 'A compressed full sync leaves an RDB file in which the agent cannot read the position.',
   appendonly: "Set 'persistence: { appendOnly: {} }' or 'persistence: none' instead.",
   appendfsync: "Set 'persistence.appendOnly.fsync' instead.",
+  'bio-aof-offload-enabled': 'A replica must have flushed a write to its disk before it confirms that write.',
   'aof-load-truncated': 'A server must be able to start after a crash has truncated its append-only file.',
   'aof-use-rdb-preamble': 'An append-only file with an RDB preamble loads several times faster.',
   'aof-timestamp-enabled': 'The agent needs the timestamps to decide whether old files may have lost writes.',
@@ -103,6 +111,9 @@ const FIXED_VALUES: Readonly<Record<string, string>> = {
   'repl-diskless-sync-delay': '0',
   'repl-diskless-load': 'disabled',
   'repl-timeout': '20',
+  'repl-compression': 'no',
+  'tls-auth-clients-user': 'off',
+  'bio-aof-offload-enabled': 'no',
   'aof-load-truncated': 'yes',
   'aof-use-rdb-preamble': 'yes',
   'aof-timestamp-enabled': 'yes',
@@ -122,31 +133,15 @@ function tlsDirectives(): Record<string, string> {
     ...['port', 'cert-file', 'key-file', 'key-file-pass', 'client-cert-file', 'client-key-file'],
     ...['client-key-file-pass', 'ca-cert-file', 'ca-cert-dir', 'auth-clients', 'replication', 'cluster', 'protocols'],
   ];
-  return Object.fromEntries(names.map((name) => [`tls-${name}`, "Set 'tls' instead."]));
+  return sameReason(
+    names.map((name) => `tls-${name}`),
+    "Set 'tls' instead.",
+  );
 }
 
-/** The commands that the topology's own components send, which `rename-command` must not change. */
-const NEEDED_COMMANDS: ReadonlySet<string> = new Set([
-  ...[
-    'acl',
-    'auth',
-    'client',
-    'config',
-    'debug',
-    'del',
-    'exec',
-    'failover',
-    'get',
-    'hello',
-    'info',
-    'latency',
-    'multi',
-    // The agent must recognize this command in the append-only file.
-    'pfcount',
-  ],
-  ...['ping', 'psync', 'publish', 'replconf', 'replicaof', 'role', 'select', 'set', 'shutdown', 'slaveof', 'subscribe'],
-  ...['sync', 'time', 'ttl', 'wait', 'waitaof'],
-]);
+function sameReason(directives: readonly string[], reason: string): Record<string, string> {
+  return Object.fromEntries(directives.map((name) => [name, reason]));
+}
 
 /**
  * Returns the spelling of a directive that the tables in this file use. Redis also accepts `slave` for `replica`, and
@@ -169,15 +164,6 @@ export function whyManaged(directive: string): string | undefined {
  */
 export function repeatsFixedValue(directive: string, value: string, chosen: Readonly<Record<string, string>>): boolean {
   return value.toLowerCase() === (chosen[directive] ?? FIXED_VALUES[canonicalDirective(directive)]);
-}
-
-/**
- * Returns the command that a `rename-command` value would rename, if the topology's own components need that command.
- * Otherwise, returns undefined.
- */
-export function neededCommand(renamed: string): string | undefined {
-  const [command = ''] = renamed.trim().toLowerCase().split(/\s+/);
-  return NEEDED_COMMANDS.has(command) ? command.toUpperCase() : undefined;
 }
 
 /** The modules in the official Redis 8 image, and their file names. */
@@ -231,8 +217,8 @@ const COMMON_DIRECTIVES = `
   server_cpulist set-max-intset-entries set-max-listpack-entries set-max-listpack-value set-proc-title
   shutdown-on-sigint slowlog-log-slower-than slowlog-max-len socket-mark-id stop-writes-on-bgsave-error
   stream-node-max-bytes stream-node-max-entries syslog-facility syslog-ident tcp-backlog tcp-keepalive timeout
-  tls-auth-clients-user tls-ciphers tls-ciphersuites tls-dh-params-file tls-prefer-server-ciphers
-  tls-session-cache-size tls-session-cache-timeout tls-session-caching tracking-table-max-keys unixsocketperm
+  tls-ciphers tls-ciphersuites tls-dh-params-file tls-prefer-server-ciphers
+  tls-session-cache-size tls-session-cache-timeout tls-session-caching tracking-table-max-keys
   zset-max-listpack-entries zset-max-listpack-value zset-max-ziplist-entries zset-max-ziplist-value`;
 
 const ONLY_IN: Readonly<Record<EngineKind, string>> = {
@@ -244,8 +230,8 @@ const ONLY_IN: Readonly<Record<EngineKind, string>> = {
   active-defrag-cycle-us availability-zone commandlog-execution-slower-than commandlog-large-reply-max-len
   commandlog-large-request-max-len commandlog-reply-larger-than commandlog-request-larger-than
   commandlog-slow-execution-max-len extended-redis-compatibility hash-seed import-mode log-format log-timestamp-format
-  mptcp prefetch-batch-max-size rdb-version-check rdma-bind rdma-completion-vector rdma-port rdma-rx-size repl-mptcp
-  slot-migration-max-failover-repl-bytes tls-auto-reload-interval unixsocketgroup`,
+  mptcp prefetch-batch-max-size rdb-version-check rdma-completion-vector rdma-rx-size repl-mptcp
+  slot-migration-max-failover-repl-bytes tls-auto-reload-interval`,
 };
 
 /** Returns the directives that an engine is known to have. A newer release or a module can have more. */

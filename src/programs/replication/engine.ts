@@ -51,8 +51,8 @@ const FORMATS = {
     { since: '7.2', rdbVersion: RDB_VERSION.fork, newestType: TYPE.stream3, hasFieldTtls: false },
   ],
 };
-/** The first releases whose formats `FORMATS` may not describe. */
-const UNKNOWN_SINCE = { redis: '8.9', valkey: '10.0' };
+/** The releases after the newest ones in which the formats have been checked. Any release can change its format. */
+const UNKNOWN_SINCE = { redis: '8.9', valkey: '9.2' };
 const OLDEST_FORMAT = { rdbVersion: 9, newestType: TYPE.stream, hasFieldTtls: false };
 
 /**
@@ -81,9 +81,14 @@ function formatOf(release: EngineRelease) {
   return FORMATS[release.family].find(({ since }) => isAtLeast(release, since)) ?? OLDEST_FORMAT;
 }
 
-/** Returns the newest RDB version that a release can load, or infinity if the release is too new to be known. */
+/** Whether the release is too new for this program to know its formats. Only the engine can then judge a file. */
+export function hasUnknownFormats(release: EngineRelease): boolean {
+  return isAtLeast(release, UNKNOWN_SINCE[release.family]);
+}
+
+/** Returns the newest RDB version that a release is known to load. */
 export function newestRdbVersion(release: EngineRelease): number {
-  return isAtLeast(release, UNKNOWN_SINCE[release.family]) ? Number.POSITIVE_INFINITY : formatOf(release).rdbVersion;
+  return formatOf(release).rdbVersion;
 }
 
 /**

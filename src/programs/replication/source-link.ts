@@ -30,10 +30,11 @@ const ACK_INTERVAL_MS = 1000;
 const MAX_LINE_BYTES = 64 * 1024;
 
 /**
- * The version that this program announces with `REPLCONF version`. Valkey refuses to send hash field TTLs to a replica
- * that announces no version. Redis replies with an error, which is ignored.
+ * The version that this program announces with `REPLCONF version`. Valkey aborts a sync if the replica's version is too
+ * old for one of its values, so this is the highest version that it can parse. A backup stores the dump unparsed, and the
+ * other programs name a key that they cannot translate. Redis replies with an error, which is ignored.
  */
-const VALKEY_VERSION = '9.0.0';
+const VALKEY_VERSION = '255.255.255';
 
 /**
  * A connection on which this program acts as a replica. An offset is acknowledged only after the caller has passed it

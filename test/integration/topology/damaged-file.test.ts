@@ -1,5 +1,5 @@
 // @module-tag long
-import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
@@ -9,7 +9,7 @@ import { crashAll, SOON } from './support/all-stopped.js';
 import { ALL, fill, kept, populate, rewrite } from './support/data.js';
 import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { appendOnlyFile, cut, onVolume, overwriteMiddle, setRdbVersion } from './support/volume.js';
+import { appendOnlyFile, cut, imitateLaterRelease, onVolume, overwriteMiddle } from './support/volume.js';
 
 /** Starts a topology in which every server has data in both its base and its incremental AOF file. */
 async function withBases(environment = {}): Promise<{ rehearsal: Rehearsal; master: string }> {
@@ -88,7 +88,8 @@ it('waits and logs once if the RDB format is too new for the engine, without aff
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;
   await rehearsal.crashPod(replica);
   const base = appendOnlyFile(rehearsal, replica, 'base');
-  const version = setRdbVersion(base, '0099');
+  const original = readFileSync(base);
+  imitateLaterRelease(base);
   const writer = rehearsal.writer();
   rehearsal.start([replica]);
   await rehearsal.until(() => /waiting .*99/.test(rehearsal.log(replica, 'agent')), 'it does not say why it waits');
@@ -101,7 +102,7 @@ it('waits and logs once if the RDB format is too new for the engine, without aff
   expect(await writer.report()).toMatchObject({ lost: 0 });
   // Simulate a rollback to the engine that wrote the file.
   await rehearsal.deletePod(replica);
-  setRdbVersion(base, version);
+  writeFileSync(base, original);
   rehearsal.start([replica]);
   expect(await rehearsal.healthy()).toBe(master);
 });

@@ -542,7 +542,7 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: `redisConfig: { rename-command: ['CONFIG ""'] }`,
     by: 'rules',
-    message: `1:32: 'redisConfig.rename-command' must not rename or disable CONFIG, got 'CONFIG ""'. Remove this entry. The agent or the verification Job needs the command.`,
+    message: `1:32: 'redisConfig.rename-command' must not rename or disable CONFIG, got 'CONFIG ""'. Remove this entry. The topology itself needs the command.`,
   },
   {
     topology: 'redisConfig: [a]',

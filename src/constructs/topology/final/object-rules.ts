@@ -183,7 +183,7 @@ function* fileRules({ immutable, data }: ApiObjectProps, final: ApiObjectProps):
 }
 
 /** The directives of which `redisConfig` accepts only some values. */
-const CHECKED_DIRECTIVES = ['rename-command', 'no-appendfsync-on-rewrite'];
+const CHECKED_DIRECTIVES = ['rename-command', 'no-appendfsync-on-rewrite', 'repl-disable-tcp-nodelay'];
 
 function* directiveRules(generated: readonly string[], final: readonly string[]): Generator<BreakingChange> {
   const removed = generated.filter((line) => !final.some((other) => resolvesTo(line, other)));

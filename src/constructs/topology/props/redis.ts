@@ -20,7 +20,6 @@ import {
   MODULES,
   MODULES_SINCE,
   modulePath,
-  neededCommand,
   type RedisModule,
   repeatsFixedValue,
   whyManaged,
@@ -33,6 +32,7 @@ import {
   maxmemoryBounds,
   memoryBudget,
 } from '../../server/memory-budget.js';
+import { neededCommand } from '../../server/needed-commands.js';
 import {
   type DirectiveValue,
   directiveTexts,
@@ -91,6 +91,8 @@ const MODULE = new RegExp(`^(${NAMES.join('|')}|(/[\\w.+@-]+)+)$`);
 const ALLOWED_MODULES = anyOf([...NAMES, 'an absolute path such as /usr/lib/valkey/libjson.so']);
 /** The highest `io-threads` that Redis accepts. */
 const MAX_IO_THREADS = 128;
+/** The connections that the agents, relays, Sentinels and replicas can need on one server. */
+const MIN_MAXCLIENTS = 32;
 
 export const redisKeys: EntriesOf<RedisProps> = {
   maxmemory: maxmemorySchema(),
@@ -171,7 +173,7 @@ export function resolveRedis(
 }
 
 export function* redisRules(
-  settings: RedisSettings & ResourceSettings & EngineSettings & PersistenceSettings,
+  settings: RedisSettings & ResourceSettings & EngineSettings & PersistenceSettings & ProfileSettings,
   props: RedisProps,
 ): Generator<Violation> {
   yield* budgetRules(settings, props);
@@ -179,7 +181,20 @@ export function* redisRules(
   yield* ioThreadRules(settings);
   const chosen = chosenDirectives(settings);
   for (const [name, value] of Object.entries(settings.redisConfig)) yield* directiveRules(name, value, chosen);
+  yield* replicationDelayRules(settings);
   yield* moduleRules(settings);
+}
+
+const unquoted = (text: string) => text.replace(/["']/g, '').trim();
+
+function* replicationDelayRules({ redisConfig, profile }: RedisSettings & ProfileSettings): Generator<Violation> {
+  const name = 'repl-disable-tcp-nodelay';
+  const isEnabled = directiveTexts(redisConfig[name] ?? false).some((text) => unquoted(text).toLowerCase() !== 'no');
+  if (!isEnabled || !profile.values.holdsReplies) return;
+  yield {
+    path: ['redisConfig', name],
+    message: `'redisConfig' must not enable '${name}' in the ${profile.values.name} profile. Remove it, or set 'profile: async'. It delays replication by up to 40 ms, and each reply waits for a replica.`,
+  };
 }
 
 function* policyRules({ maxmemoryPolicy, engine }: RedisSettings & EngineSettings): Generator<Violation> {
@@ -274,13 +289,18 @@ function* directiveRules(
       path,
       message: `'redisConfig.${name}' must not contain ${placeholder}, which the agent would read as a placeholder. Write '<' as \\x3c, inside double quotes.`,
     };
+  } else if (name === 'maxclients' && directiveTexts(value).some((text) => Number(unquoted(text)) < MIN_MAXCLIENTS)) {
+    yield {
+      path,
+      message: `'redisConfig.maxclients' must be at least ${MIN_MAXCLIENTS}, got ${describeValue(value)}. Raise it, or remove it. The topology's own connections count too.`,
+    };
   } else if (name === 'rename-command') {
     for (const renamed of directiveTexts(value)) {
       const needed = neededCommand(renamed);
       if (needed === undefined) continue;
       yield {
         path,
-        message: `'redisConfig.rename-command' must not rename or disable ${needed}, got '${renamed}'. Remove this entry. The agent or the verification Job needs the command.`,
+        message: `'redisConfig.rename-command' must not rename or disable ${needed}, got '${renamed}'. Remove this entry. The topology itself needs the command.`,
       };
     }
   }

@@ -1,6 +1,7 @@
 // Checks the data files of a volume in either persistence format. Nothing in this file writes.
 
 import { basename, join } from 'node:path';
+import { hasUnknownFormats } from '../../replication/engine.js';
 import { snapshotFlagPath } from '../config/paths.js';
 import type { VolumeData } from '../state/observed-state.js';
 import { UNKNOWN_POSITION } from '../state/position.js';
@@ -47,32 +48,44 @@ export async function newestSource(dataDir: string): Promise<DataSource | undefi
  * server, which verifies it while it loads the file.
  * @param version the engine's `--version` line
  * @param id the ID of the data set
+ * @param hasFailed whether the engine has tried to load these files, and has exited
  */
-export async function checkData({ format, path }: DataSource, version: string, id?: string): Promise<CheckedData> {
+export async function checkData(
+  { format, path }: DataSource,
+  version: string,
+  id?: string,
+  hasFailed = false,
+): Promise<CheckedData> {
   if (format === 'snapshot') {
     const { replicationId, offset = 0 } = readRdbHeader(await readAt(path, 0, HEADER_BYTES)) ?? {};
     const snapshot = replicationId ? { replicationId, offset } : undefined;
     // A snapshot has no mark, so its epoch is unknown.
     const position = { ...UNKNOWN_POSITION, offset };
-    return { base: path, increments: [], position, snapshot, ...(await checkBase(path, version)) };
+    return { base: path, increments: [], position, snapshot, ...(await checkBase(path, version, hasFailed)) };
   }
   const listed = await listFiles(path);
   const base = listed.base && join(path, listed.base);
   const { files: increments, ...scanned } = await checkIncrements(path, listed.increments, id);
   // Without a valid manifest, a later file may be missing.
   if (listed.fault) return { base, increments, ...scanned, repair: 'shortened', fault: listed.fault };
-  return { base, increments, ...scanned, ...(base && (await checkBase(base, version))) };
+  return { base, increments, ...scanned, ...(base && (await checkBase(base, version, hasFailed))) };
 }
 
-async function checkBase(path: string, versionLine: string): Promise<Pick<VolumeData, 'fault' | 'foreign'>> {
+async function checkBase(
+  path: string,
+  versionLine: string,
+  hasFailed: boolean,
+): Promise<Pick<VolumeData, 'fault' | 'foreign'>> {
   const name = basename(path);
   const { size } = await disk.stat(path);
   if (size === 0) return { fault: `${name} is empty` };
   const header = readRdbHeader(await readAt(path, 0, HEADER_BYTES));
-  if (!header) return name.endsWith('.aof') ? {} : { fault: `${name} is not an RDB file` };
   const version = parseEngineVersion(versionLine);
-  const foreign = version && whyUnreadable(name, header, version);
+  const foreign = header && version && whyUnreadable(name, header, version, hasFailed);
   if (foreign) return { fault: foreign, foreign: true };
+  // A later release may compress its files, or end them differently.
+  if (version && hasUnknownFormats(version)) return {};
+  if (!header) return name.endsWith('.aof') ? {} : { fault: `${name} is not an RDB file` };
   const [last] = await readAt(path, Math.max(0, size - SNAPSHOT_TAIL), 1);
   return last === SNAPSHOT_END ? {} : { fault: `${name} is truncated` };
 }

@@ -1,12 +1,19 @@
-import { type EngineRelease, newestRdbVersion, RDB_VERSION, releaseOf } from '../../replication/engine.js';
+import {
+  type EngineRelease,
+  hasUnknownFormats,
+  isSameOrNewer,
+  newestRdbVersion,
+  RDB_VERSION,
+  releaseOf,
+} from '../../replication/engine.js';
 import { MalformedData } from '../../replication/rdb/format.js';
 import { readAll, readAux } from '../../replication/rdb/reader.js';
 
 export interface RdbHeader {
   readonly magic: 'REDIS' | 'VALKEY';
   readonly version: number;
-  /** The engine that wrote the file, such as `Redis 7.4.1`. */
-  readonly writer?: string;
+  /** The engine that wrote the file. */
+  readonly writer?: EngineRelease;
   /** The replication offset at which a snapshot was taken. The base file of an AOF has none. */
   readonly offset?: number;
   readonly replicationId?: string;
@@ -22,7 +29,7 @@ export function readRdbHeader(bytes: Buffer): RdbHeader | undefined {
   const magic = bytes[0] === 0x52 ? 'REDIS' : 'VALKEY';
   const fields = auxiliaryFields(bytes);
   const [redis, valkey, offset] = ['redis-ver', 'valkey-ver', 'repl-offset'].map((name) => fields.get(name));
-  const writer = valkey ? `Valkey ${valkey}` : redis && `Redis ${redis}`;
+  const writer = valkey || redis ? releaseOf(redis ?? '', valkey) : undefined;
   return {
     magic,
     version: Number(match[1]),
@@ -52,18 +59,23 @@ export function parseEngineVersion(line: string): EngineRelease | undefined {
 
 /**
  * Returns an error message if this Redis or Valkey version certainly cannot read the file's format. Otherwise returns
- * undefined.
+ * undefined. An engine reads its own files and those of its predecessors, whatever their format.
+ * @param hasFailed whether the engine has tried to load the file, and has exited
  */
-export function whyUnreadable(file: string, header: RdbHeader, version: EngineRelease): string | undefined {
-  if (canRead(header, version)) return undefined;
-  const writer = header.writer ?? 'another engine';
-  return (
-    `${file} was written by ${writer} (format ${header.version}), which ${version.name} cannot read. ` +
-    `Go back to ${writer} or newer, or give this pod an empty volume so that it syncs from the master`
-  );
+export function whyUnreadable(
+  file: string,
+  header: RdbHeader,
+  version: EngineRelease,
+  hasFailed = false,
+): string | undefined {
+  if (canRead(header, version, hasFailed)) return undefined;
+  const writer = header.writer?.name ?? 'another engine';
+  return `${file} was written by ${writer} (format ${header.version}), which ${version.name} cannot read. Go back to ${writer} or newer`;
 }
 
-function canRead({ magic, version: format }: RdbHeader, release: EngineRelease): boolean {
+function canRead({ magic, version: format, writer }: RdbHeader, release: EngineRelease, hasFailed: boolean): boolean {
+  if (writer && isSameOrNewer(writer, release)) return true;
   const isOwnFormat = (magic === 'REDIS') === (release.family === 'redis');
-  return isOwnFormat ? format <= newestRdbVersion(release) : magic === 'REDIS' && format <= RDB_VERSION.fork;
+  if (!isOwnFormat) return magic === 'REDIS' && format <= RDB_VERSION.fork;
+  return format <= newestRdbVersion(release) || (hasUnknownFormats(release) && !hasFailed);
 }

@@ -212,8 +212,8 @@ export class DataDirectory {
     if (!source)
       return { data: { there: false, position: NO_DATA, ...(await this.checkSetAside(id)) }, fingerprint: '' };
     const fingerprint = await fingerprintOf(source);
-    const checked = await checkData(source, version, id);
     const hasFailed = failure && (failure.fingerprint ?? fingerprint) === fingerprint;
+    const checked = await checkData(source, version, id, hasFailed);
     const loadFault = `the data files could not be loaded (exit status ${failure?.status}; see the log of the redis container)`;
     const { foreign, fault = hasFailed ? loadFault : undefined } = checked;
     // The `outdated` file names the AOF base file that a full sync was about to replace. If the base file is a later one

@@ -143,14 +143,16 @@ class DumpParser {
     const { copier, target } = this;
     const { reader } = copier;
     const newType = translatedType(type, target);
-    const isPreRelease = type === TYPE.valkeyHashWithTtls && this.version < RDB_VERSION.valkey;
+    // From this number on, Redis and Valkey use the same numbers for different types.
+    const isUnknown =
+      this.version < RDB_VERSION.valkey ? type === TYPE.valkeyHashWithTtls : type > TYPE.valkeyHashWithTtls;
     if (newType === type) reader.byteNow();
     else if (this.isTranslated) yield* this.replace(reader.skip(1), Buffer.of(newType));
     else throw new UnknownRecord(`value type ${type}`);
     const key = reader.stringNow() ?? (yield* reader.string());
     if (type === TYPE.string && reader.skipStringNow() !== undefined) return;
     try {
-      if (isPreRelease) throw new UnknownRecord(`value type ${type}`);
+      if (isUnknown) throw new UnknownRecord(`value type ${type}`);
       yield* translateValue(copier, key, type, target);
     } catch (error) {
       if (error instanceof UnknownRecord && this.isTranslated) throw refuseKey(target, key, `has the ${error.message}`);

@@ -67,13 +67,12 @@ export function cut(path: string, keep: (size: number) => number): void {
   truncateSync(path, keep(length));
 }
 
-/** Overwrites the four-digit format version of an RDB file, and returns the previous one. */
-export function setRdbVersion(path: string, version: string): string {
+/** Changes the header of a Redis dump to format 99, written by Redis 9. */
+export function imitateLaterRelease(path: string): void {
   const bytes = readFileSync(path);
-  const before = bytes.toString('latin1', 5, 9);
-  bytes.write(version, 5, 'latin1');
+  bytes.write('0099', 5, 'latin1');
+  bytes.write('9', bytes.indexOf('redis-ver') + 'redis-ver'.length + 1, 'latin1');
   writeFileSync(path, bytes);
-  return before;
 }
 
 /** Whether this process may mount a tmpfs. */

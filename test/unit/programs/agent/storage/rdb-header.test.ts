@@ -23,12 +23,12 @@ const OF = {
 
 describe('an RDB header', () => {
   it.each(Object.entries(OF))('identifies %s as the writer', (writer, bytes) => {
-    expect(readRdbHeader(bytes)?.writer).toBe(writer);
+    expect(readRdbHeader(bytes)?.writer?.name).toBe(writer);
   });
 
   it('identifies the writer after other fields with integer values', () => {
     const bits = Buffer.concat([Buffer.from([0xfa, 10]), Buffer.from('redis-bits'), Buffer.from([0xc0, 64])]);
-    expect(readRdbHeader(snapshot('REDIS0010', bits, field('redis-ver', '7.0.15')))?.writer).toBe('Redis 7.0.15');
+    expect(readRdbHeader(snapshot('REDIS0010', bits, field('redis-ver', '7.0.15')))?.writer?.name).toBe('Redis 7.0.15');
   });
 
   it('may have no writer, and is undefined for other content', () => {
