@@ -19,8 +19,8 @@ export const server = (program?: Program, { config = [] }: PlainServerOptions = 
   plainServer(program, { config: ['--appendonly', 'yes', '--appendfsync', 'always', ...config] });
 
 /** Starts a replica that announces `name`, and returns once it acknowledges writes. */
-export async function replicaOf(master: PlainServer, name: string): Promise<PlainServer> {
-  const config = ['--replicaof', host, String(master.port), '--replica-announce-ip', name];
+export async function replicaOf(master: PlainServer, name: string, more: readonly string[] = []): Promise<PlainServer> {
+  const config = ['--replicaof', host, String(master.port), '--replica-announce-ip', name, ...more];
   const replica = await server(master.program, { config });
   await until(async () => {
     await master.ask('SET', 'linked', name);
@@ -86,7 +86,7 @@ export async function relayTo(
     await untilWaitsFail(master, isDelivered);
     return !isDelivered() && heldBytes() >= bytes;
   };
-  return { relay, ports, client, admitted, reasons, heldBytes, isHeld };
+  return { relay, ports, client, admitted, metric, reasons, heldBytes, isHeld };
 }
 
 export async function relayedMaster(

@@ -36,6 +36,8 @@ interface Group {
 }
 
 export class SharedConnections {
+  /** The number of commands that were sent. */
+  commands = 0;
   private readonly groups = { lookup: new Map<string, Group>(), update: new Map<string, Group>() };
   private count = 0;
 
@@ -51,7 +53,11 @@ export class SharedConnections {
       group = { connections: [], demand: 0, lastSharer: undefined, isDenied: false };
       this.groups[kind].set(setup.key, group);
     }
-    for (const connection of group.connections) if (connection.send(sharer, request)) return 'sent';
+    for (const connection of group.connections) {
+      if (!connection.send(sharer, request)) continue;
+      this.commands++;
+      return 'sent';
+    }
     if (group.isDenied) return 'denied';
     if (group.lastSharer !== sharer && ++group.demand >= MIN_DEMAND) this.open(group, setup);
     group.lastSharer = sharer;

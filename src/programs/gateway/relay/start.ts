@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { RelayAccess, RelayEvent } from '../../../contract/relay.js';
 import { ask } from '../../../redis/connection.js';
 import type { Logger } from '../../runtime/log.js';
-import { gauge, type MetricFamily } from '../../runtime/metrics.js';
+import { counter, gauge, type MetricFamily } from '../../runtime/metrics.js';
 import type { RelayPort } from '../drive/host.js';
 import { Relay } from '../drive/relay.js';
 import { type ListenerOptions, listen } from './listeners.js';
@@ -93,6 +93,11 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     metrics: () => [
       gauge('relay_connections', 'Open client connections.', sessions.size),
       gauge('relay_held_bytes', 'Bytes of buffered requests and replies.', budget.used),
+      counter(
+        'relay_shared_commands_total',
+        'Commands that were sent on a server connection that several clients share.',
+        shared.commands,
+      ),
       ...report.metrics,
     ],
     close: () => {

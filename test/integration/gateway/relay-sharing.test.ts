@@ -1,0 +1,217 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { Random } from '../../../simulator/model/random.js';
+import { encode } from '../../../src/redis/encode.js';
+import { isLong } from '../../support/long.js';
+import { RELAYED_PROGRAMS } from '../mover/support/plain-server.js';
+import { RawClient } from './raw-client.js';
+import { PEER_B, relayedMaster, replicaOf, resume, server, stall, until } from './relayed-servers.js';
+
+const SHARED = 'relay_shared_commands_total';
+const USERS = [
+  ['writer', 'on', '>first', '~*', '&*', '+@all'],
+  ['reader', 'on', '>second', '%R~*', '+@all'],
+  ['limited', 'on', '>third', '~*:text', '+@all', '-incr', '-select'],
+];
+const LOGINS = [
+  ['AUTH', 'secret'],
+  ['auth', 'writer', 'first'],
+  ['AUTH', 'reader', 'second'],
+  ['AUTH', 'limited', 'third'],
+  ['AUTH', 'writer', 'wrong'],
+  ['HELLO', '3', 'AUTH', 'writer', 'first'],
+  ['HELLO', '2', 'SETNAME', 'name', 'AUTH', 'reader', 'second'],
+  ['HELLO', '3', 'AUTH', 'writer', 'wrong'],
+  ['HELLO', '2', 'AUTH', 'limited', 'third', 'SETNAME', 'no spaces'],
+  ['HELLO', '4'],
+  ['SELECT', '0'],
+  ['SELECT', '1'],
+  ['SELECT', '99'],
+];
+
+/** Returns a random command. Each client has its own keys, so the order of the clients changes no reply. */
+function randomCommand(random: Random, client: number): string[] {
+  const key = (type: string) => `${client}:${type}`;
+  const value = `${client}\r\n$1\r\n${'x'.repeat(random.chance(0.03) ? random.pick([3000, 9000, 70_000]) : 3)}`;
+  if (random.chance(0.01)) return random.pick(LOGINS);
+  if (random.chance(0.02)) return random.pick([['MULTI'], ['EXEC'], ['EXEC'], ['DISCARD'], ['DISCARD', 'extra']]);
+  return random.pick([
+    ['GET', key('text')],
+    ['get', key('number')],
+    ['MGET', key('text'), key('missing')],
+    ['HGETALL', key('hash')],
+    ['ZSCORE', key('sorted'), 'member'],
+    ['LRANGE', key('list'), '0', '2'],
+    ['GET', key('hash')],
+    ['GET'],
+    ['SET', key('text'), value],
+    ['SET', key('text'), value, 'GET'],
+    ['INCR', key('number')],
+    ['HSET', key('hash'), 'field', value],
+    ['ZINCRBY', key('sorted'), '0.5', 'member'],
+    ['LPUSH', key('list'), value],
+    ['LPOP', key('list')],
+    ['DEL', key('text'), key('list')],
+    ['EVAL', "return redis.call('INCR', KEYS[1])", '1', key('number')],
+    ['ACL', 'WHOAMI'],
+    ['PING'],
+  ]);
+}
+
+function fragmentsOf(random: Random, bytes: string): string[] {
+  if (bytes.length < 2 || random.chance(0.8)) return [bytes];
+  const cut = 1 + Math.floor(random.between(0, bytes.length - 1));
+  return [bytes.slice(0, cut), ...fragmentsOf(random, bytes.slice(cut))];
+}
+
+const withoutClientId = (replies: string) => replies.replace(/\r\nid\r\n:\d+/g, '');
+
+describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
+  it.for(isLong ? [1, 2, 3, 4] : [1])('returns the same bytes as a bare server, seed %i', async (seed) => {
+    const [{ master, ports, metric }, bare] = await Promise.all([relayedMaster(program), server(program)]);
+    for (const user of USERS) for (const one of [master, bare]) await one.ask('ACL', 'SETUSER', ...user);
+    const runClient = async (client: number) => {
+      const random = new Random(seed, `client-${client}`);
+      const pair = [new RawClient(ports.master), new RawClient(bare.port)];
+      // Busy machines need more steps until clients share connections.
+      for (let step = 0; step < 100 || (metric(SHARED) < 1000 && step < 2000); step++) {
+        const count = random.chance(0.02) ? 5 : 1;
+        const commands = Array.from({ length: count }, () => randomCommand(random, client));
+        if (step === 1) commands[0] = LOGINS[client % 6] as string[];
+        const inline = commands.flat().every((word) => /^[\w:.]+$/.test(word)) && random.chance(0.05);
+        const bytes = commands.map((command) => (inline ? `${command.join(' ')}\r\n` : encode(command))).join('');
+        const fragments = fragmentsOf(random, bytes);
+        const replies = await Promise.all(pair.map((one) => one.exchange(fragments, count)));
+        const [relayed, direct] = replies.map(withoutClientId);
+        expect(relayed, `client ${client}, step ${step}: ${bytes.slice(0, 200)}`).toBe(direct);
+        if (pair[1]?.socket.closed) return;
+      }
+    };
+    await Promise.all(Array.from({ length: 80 }, (_, client) => runClient(client)));
+    expect(metric(SHARED)).toBeGreaterThanOrEqual(1000);
+  });
+});
+
+/** Starts a relay with clients that keep its shared connections open, for the given login. */
+async function busyRelay(login = ['AUTH', 'secret']) {
+  const relayed = await relayedMaster();
+  for (const user of USERS) await relayed.master.ask('ACL', 'SETUSER', ...user);
+  const loggedIn = async () => {
+    const client = new RawClient(relayed.ports.master);
+    expect(await client.ask(...login)).toBe('+OK\r\n');
+    return client;
+  };
+  const unexpected: string[] = [];
+  let isRunning = true;
+  onTestFinished(() => {
+    isRunning = false;
+  });
+  const keepBusy = async (index: number) => {
+    const client = await loggedIn();
+    for (let count = 1; isRunning; count++) {
+      const replies = (await client.ask('INCR', `counter-${index}`)) + (await client.ask('GET', `counter-${index}`));
+      if (isRunning && replies !== `:${count}\r\n$${`${count}`.length}\r\n${count}\r\n`)
+        return unexpected.push(replies);
+    }
+    return 0;
+  };
+  const done = Promise.all(Array.from({ length: 30 }, (_, index) => keepBusy(index)));
+  const sharedIds = async () =>
+    String(await relayed.master.ask('CLIENT', 'LIST')).match(/^id=\d+(?=.* name=relay-shared )/gm) ?? [];
+  await until(async () => expect((await sharedIds()).length).toBeGreaterThanOrEqual(2));
+  /** Repeats a command until it has run on a shared connection. */
+  const untilShared = async (client: RawClient, ...command: string[]) => {
+    const id = (await client.ask('CLIENT', 'ID')).slice(1, -2);
+    await until(async () => {
+      await client.ask('DBSIZE');
+      await client.ask(...command);
+      expect(await relayed.master.ask('CLIENT', 'LIST', 'ID', id)).toContain('cmd=dbsize');
+    });
+  };
+  return { ...relayed, loggedIn, unexpected, done, sharedIds, untilShared };
+}
+
+describe('a shared connection', () => {
+  it("holds a reply like a client's own connection", async () => {
+    const { replica, loggedIn, untilShared, isHeld } = await busyRelay();
+    const [writer, reader] = [await loggedIn(), await loggedIn()];
+    await untilShared(writer, 'SET', 'key', 'old');
+    await untilShared(reader, 'GET', 'key');
+    await stall(replica);
+    const replies = [writer.ask('SET', 'key', 'new'), reader.ask('GET', 'counter-0')];
+    expect(await isHeld(Promise.race(replies))).toBe(true);
+    await resume(replica);
+    expect(await replies[0]).toBe('+OK\r\n');
+  });
+
+  it.for([
+    ['is too large to be buffered', '0'],
+    ["exceeds the server's output limit together with others", '3mb'],
+  ])('serves a reply that %s, and closes no client', async ([, limit]) => {
+    const { master, loggedIn, untilShared, unexpected } = await busyRelay();
+    await master.ask('SETRANGE', 'large', `${2 ** 21 - 1}`, 'x');
+    await master.ask('CONFIG', 'SET', 'client-output-buffer-limit', `normal ${limit} 0 0`);
+    const readers = await Promise.all(Array.from({ length: 8 }, loggedIn));
+    for (const reader of readers) await untilShared(reader, 'GET', 'missing');
+    await Promise.all(readers.map((reader) => reader.ask('GET', 'missing')));
+    const replies = await Promise.all(readers.map((reader) => reader.ask('GET', 'large')));
+    expect(replies.map(({ length }) => length)).toEqual(Array(8).fill(2 ** 21 + '$2097152\r\n\r\n'.length));
+    expect(unexpected).toEqual([]);
+  });
+
+  it('is not used by a client that has not logged in, or whose login has failed', async () => {
+    const { ports } = await busyRelay();
+    const stranger = new RawClient(ports.master);
+    for (const attempt of [['PING'], ['AUTH', 'wrong'], ['HELLO', '2', 'AUTH', 'default', 'wrong']]) {
+      await stranger.ask(...attempt);
+      for (let count = 0; count < 20; count++) expect(await stranger.ask('GET', 'counter-0')).toMatch(/^-NOAUTH /);
+    }
+  });
+
+  it.for([
+    ['is deleted', ['ACL', 'DELUSER', 'writer'], /^(:\d+\r\n)?(\$\d+\r\n\d+\r\n)?$/],
+    ['loses a command', ['ACL', 'SETUSER', 'writer', '-incr'], /^-NOPERM /],
+    ['is disconnected', ['CLIENT', 'KILL', 'USER', 'writer'], /^(:\d+\r\n)?(\$\d+\r\n\d+\r\n)?$/],
+  ] as const)('stops serving a user that %s', async ([, command, reply]) => {
+    const { master, done, unexpected } = await busyRelay(['AUTH', 'writer', 'first']);
+    await master.ask(...command);
+    await done;
+    expect(unexpected).toEqual(Array(30).fill(expect.stringMatching(reply)));
+  });
+
+  it('keeps clients whose password has been replaced, and tries that password only a few times', async () => {
+    const { master, unexpected, sharedIds } = await busyRelay(['AUTH', 'writer', 'first']);
+    await master.ask('ACL', 'SETUSER', 'writer', 'resetpass', '>new');
+    const lookups = /^id=(\d+).* name=relay-shared .*cmd=get /m.exec(String(await master.ask('CLIENT', 'LIST')));
+    await master.ask('CLIENT', 'KILL', 'ID', lookups?.[1] as string);
+    await until(async () => expect(await sharedIds()).toEqual([]));
+    const log = ((await master.ask('ACL', 'LOG')) as unknown[][]).flat();
+    expect([log[1], log[7], unexpected]).toEqual([1, 'aUTH', []]);
+  });
+
+  it("does not let the server's idle timeout close a busy client", { tags: 'long' }, async () => {
+    const { master, connection, unexpected } = await busyRelay();
+    await master.ask('CONFIG', 'SET', 'timeout', '2');
+    await connection.closed;
+    const idle = new RawClient(master.port);
+    await idle.closed();
+    expect(unexpected).toEqual([]);
+  });
+
+  it.for([
+    [['WAIT', '2', '200'], ':1\r\n', ':2\r\n'],
+    [['WAITAOF', '1', '2', '200'], '*2\r\n:1\r\n:1\r\n', '*2\r\n:1\r\n:2\r\n'],
+  ] as const)('does not make %s count a replica that lacks the write', async ([command, one, both]) => {
+    const { master, loggedIn, untilShared } = await busyRelay();
+    const second = await replicaOf(master, PEER_B);
+    const client = await loggedIn();
+    await until(async () => expect(await master.ask('INFO', 'replication')).toMatch(/(,state=online,.*){2}/s));
+    await stall(second);
+    // Deleting a missing key is no write, so only the shared command advances the stream.
+    await untilShared(client, 'DEL', 'missing');
+    await client.ask('GET', 'missing');
+    await client.ask('SET', 'key', '1');
+    expect(await client.ask(...command)).toBe(one);
+    await resume(second);
+    await until(async () => expect(await client.ask(...command)).toBe(both));
+  });
+});
