@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
+import { OWNER_KEY } from '../../../../src/contract/names.js';
 import { ADMIN_USER, derivedPassword } from '../../../../src/redis/internal-users.js';
 import { deviations, type Expectation } from '../../../support/load/observation.js';
 import { ClientPod } from './client-pod.js';

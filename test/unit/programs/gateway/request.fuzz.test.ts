@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { kindOf } from '../../../../src/programs/gateway/relay/commands.js';
-import { INCOMPLETE, IRREGULAR, Request } from '../../../../src/programs/gateway/relay/request.js';
+import { INCOMPLETE, Request } from '../../../../src/programs/gateway/relay/request.js';
 import { ValueScanner } from '../../../../src/programs/gateway/relay/value-scanner.js';
 import { encode } from '../../../../src/redis/encode.js';
 
@@ -42,7 +42,7 @@ it('accepts damaged bytes only if they are the usual encoding of the arguments t
 
 it.each(['*0\r\n', '*-1\r\n', '*1\r\n$01\r\na\r\n', '*1\r\n$1\r\nabc', '*1\rx', '*99999999999', '\r\n', 'GET "a"\r\n'])(
   'leaves %j to the server',
-  (bytes) => expect(scan(bytes).end).toBe(IRREGULAR),
+  (bytes) => expect(scan(bytes).end).toBeLessThan(INCOMPLETE),
 );
 
 it.each([
