@@ -12,427 +12,408 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application-agent-883a2967
+  name: application-agent-23ffbaf2
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program e3cf1226, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program de222a16, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 3 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var Vw=require("node:fs");var Os=require("node:fs"),Fl=require("node:path");var du={proposed:[]};function x(t){return Math.floor(t/2)+1}function be(t,e){return t.filter(n=>n<e).length>=x(e)}function Pn(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    "use strict";var eb=require("node:fs");var xs=require("node:fs"),ql=require("node:path");var fu={proposed:[]};function O(t){return Math.floor(t/2)+1}function Re(t,e){return t.filter(n=>n<e).length>=O(e)}function On(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
-    return{settled:n,proposed:r}}function hr(t){let{settled:e,proposed:n}=Pn(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var Gw=1e3,F=1500,fe=5e3,gt=1e3;function L(t,e,n){let r=[];for(let[u,p]of t.sentinels){let f=u===n?void 0:T(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(u=>u.epoch)),o=r.filter(u=>u.epoch===s),
+    return{settled:n,proposed:r}}function fr(t){let{settled:e,proposed:n}=On(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var rb=1e3,F=1500,me=5e3,yt=1e3;function L(t,e,n){let r=[];for(let[u,p]of t.sentinels){let f=u===n?void 0:I(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(u=>u.epoch)),o=r.filter(u=>u.epoch===s),
     i=o.filter(u=>!u.failoverInProgress),[a,...d]=i.length>0?i:o,c=d.every(u=>u.master===a?.master)?a?.master:void 0,l=o.filter(u=>u.master===c).length;return{answered:r.
-    length,epoch:s,votes:l,master:c,failoverInProgress:r.some(u=>u.failoverInProgress)}}function T(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Fs(t,e){let n=[
-    ...t.sentinels.values()].flatMap(s=>T(s,e)??[]),r=s=>n.some(({master:o,monitored:i=o,subjectivelyDown:a})=>i===s&&a);return n.some(({elected:s,master:o,monitored:i=o})=>s&&
-    !(o!==i&&r(o)))}function I(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var Yw=2e3;function zt(t){return t.linkUp&&t.heardMs<Yw}function te(t,e,n=Gw){
-    return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function Ne(t){return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact===
-    "busy"}function C(t){return t.servers.get(t.plan.me)}function Qt({role:t,master:e},n){return t==="replica"&&e===n}function Pe(t){return C(t)?.infoAt??Number.NEGATIVE_INFINITY}
-    function E(t){return t.server.state==="running"?I(C(t),t.server.since):void 0}function cu(t){return C(t)?.contact==="refused"}function Ve(t){return t.plan.servers.
+    length,epoch:s,votes:l,master:c,failoverInProgress:r.some(u=>u.failoverInProgress)}}function I(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Ds(t,e){let n=[
+    ...t.sentinels.values()].flatMap(s=>I(s,e)??[]),r=s=>n.some(({master:o,monitored:i=o,subjectivelyDown:a})=>i===s&&a);return n.some(({elected:s,master:o,monitored:i=o})=>s&&
+    !(o!==i&&r(o)))}function P(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var sb=2e3;function Zt(t){return t.linkUp&&t.heardMs<sb}function Z(t,e,n=rb){
+    return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function De(t){return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact===
+    "busy"}function C(t){return t.servers.get(t.plan.me)}function en({role:t,master:e},n){return t==="replica"&&e===n}function Ie(t){return C(t)?.infoAt??Number.NEGATIVE_INFINITY}
+    function R(t){return t.server.state==="running"?P(C(t),t.server.since):void 0}function mu(t){return C(t)?.contact==="refused"}function Ge(t){return t.plan.servers.
     filter(e=>e!==t.plan.me)}function kn({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.contact===s);return i.length>0?`; ${o} ${i.join(
-    " ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${x(t.sentinels.length)} are required`+r("denied","a changed password takes up to two minut\
-    es to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents connections to")}var js=25,Kw=13e3;function In({now:t,
-    busySince:e}){return e!==void 0&&t-e<Kw}function lu(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-fe,n??t.server.since),o=Pe(
-    t)>=s?E(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=L(t,s);return i===t.plan.me&&a>=x(t.plan.sentinels.length)}function et(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var J=class{constructor(e){this.period=e}period;doneAt=Number.
-    NEGATIVE_INFINITY;get due(){return et(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var uu={downAfter:Tn("DOWN_AFTER_MS",1,100),failoverTimeout:Tn("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Xw("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Tn("\
-    WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:Tn("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
-    maxLag:Tn("MAX_LAG",1e3),flowControl:_n("FLOW_CONTROL"),strict:_n("STRICT"),holdsReplies:_n("HOLDS_REPLIES"),syncsWrites:_n("SYNCS_WRITES"),detectNodeLoss:_n("D\
-    ETECT_NODE_LOSS"),switchOverOnSlowDisk:_n("SWITCH_OVER_ON_SLOW_DISK"),grace:Tn("GRACE",1e3,1)};function Tn(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(
-    t,n,864e5/e)*e}}function _n(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function Xw(t,e){return{variable:t,write:n=>n,read:n=>n.
-    oneOf(t,e)}}var pu=Object.keys(uu);function fu(t){return Object.fromEntries(pu.map(e=>[e,uu[e].read(t)]))}function mu(t){return Object.fromEntries(pu.map(e=>[e,t[e]]))}var Ru=require("node:net");var yu=require("node:net"),gu=require("node:tls");function Su(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(
-    n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?{host:r,port:s}:void 0}function od({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}function vu({user:t,
-    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function wu(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var zw=1e4,
-    hu=Buffer.allocUnsafe(64*1024);function $s({host:t,port:e,tls:n},r){let i={host:t,port:e,onread:r&&{buffer:hu,callback:a=>(r?.(hu.subarray(0,a)),!0)},noDelay:!0,
-    keepAlive:!0,keepAliveInitialDelay:zw};return n?(0,gu.connect)({...i,...n}):(0,yu.connect)(i)}var Qw=["ECONNRESET","ECONNABORTED","EPIPE"],Jw=["EADDRNOTAVAIL","\
-    EAFNOSUPPORT","ENETUNREACH"],Zw=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function bu(t,e){if(t instanceof AggregateError)return eb(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
-    Qw.includes(n)?{kind:"refused",message:r}:Zw.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function eb(t,e){let n=t.map(o=>o.message).
-    join("; "),r=t.filter(({code:o=""})=>!Jw.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:n}}var ad=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Eu(t,e){let n=new dd(t),r=e(n);if(n.problems.
-    length>0)throw new ad(n.problems);return r}var dd=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
+    " ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${O(t.sentinels.length)} are required`+r("denied","a changed password takes up to two minut\
+    es to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents connections to")}var Fs=25,ob=13e3;function Pn({now:t,
+    busySince:e}){return e!==void 0&&t-e<ob}function hu(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-me,n??t.server.since),o=Ie(
+    t)>=s?R(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=L(t,s);return i===t.plan.me&&a>=O(t.plan.sentinels.length)}function nt(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var Q=class{constructor(e){this.period=e}period;doneAt=Number.
+    NEGATIVE_INFINITY;get due(){return nt(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var yu={downAfter:In("DOWN_AFTER_MS",1,100),failoverTimeout:In("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:ib("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:In("\
+    WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:In("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
+    maxLag:In("MAX_LAG",1e3),flowControl:Tn("FLOW_CONTROL"),strict:Tn("STRICT"),holdsReplies:Tn("HOLDS_REPLIES"),syncsWrites:Tn("SYNCS_WRITES"),detectNodeLoss:Tn("D\
+    ETECT_NODE_LOSS"),switchOverOnSlowDisk:Tn("SWITCH_OVER_ON_SLOW_DISK"),grace:In("GRACE",1e3,1)};function In(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(
+    t,n,864e5/e)*e}}function Tn(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function ib(t,e){return{variable:t,write:n=>n,read:n=>n.
+    oneOf(t,e)}}var gu=Object.keys(yu);function Su(t){return Object.fromEntries(gu.map(e=>[e,yu[e].read(t)]))}function vu(t){return Object.fromEntries(gu.map(e=>[e,t[e]]))}var js=8381;var wu=6380,$s=6381;var Ou=require("node:net");var ld=require("node:net"),Ru=require("node:tls");function Eu(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(
+    n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?{host:r,port:s}:void 0}function ud({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}function Au({user:t,
+    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function Mu(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var ab=1e4,
+    bu=Buffer.allocUnsafe(64*1024);function Ws({host:t,port:e,path:n,tls:r},s){let i=s&&{buffer:bu,callback:d=>(s?.(bu.subarray(0,d)),!0)},a={host:t,port:e,onread:i,
+    noDelay:!0,keepAlive:!0,keepAliveInitialDelay:ab};return n!==void 0?(0,ld.connect)({path:n,onread:i}):r?(0,Ru.connect)({...a,...r}):(0,ld.connect)(a)}var db=["E\
+    CONNRESET","ECONNABORTED","EPIPE"],cb=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],lb=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function xu(t,e){if(t instanceof AggregateError)return ub(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"||n==="ENOENT"?{kind:"refused",message:r,
+    isNotListening:!0}:db.includes(n)?{kind:"refused",message:r}:lb.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function ub(t,e){let n=t.
+    map(o=>o.message).join("; "),r=t.filter(({code:o=""})=>!cb.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:
+    {kind:"silent",afterMs:e,message:n}}var fd=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function ku(t,e){let n=new md(t),r=e(n);if(n.problems.
+    length>0)throw new fd(n.problems);return r}var md=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
     a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
     let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
-    void 0:n}hosts(e){let n=s=>id(s).length>0&&id(s).every(tb),r=id(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
-    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Su(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
+    void 0:n}hosts(e){let n=s=>pd(s).length>0&&pd(s).every(pb),r=pd(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
+    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Eu(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
     "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
-    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function id(t){return t.split(" ").filter(e=>e!=="")}function tb(t){return(0,Ru.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Au(t){return Eu(t,nb)}function nb(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function pd(t){return t.split(" ").filter(e=>e!=="")}function pb(t){return(0,Ou.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Pu(t){return ku(t,fb)}function fb(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
     text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
-    oneOf("PERSISTENT",["yes","snapshots","no"]),c=u=>t.has(u)&&t.oneOf(u,["yes","no"])==="yes",l=(u,p)=>{p.length===0||o<p.length||t.problems.push(`${u} must name \
-    a host for ordinal ${o}, got ${p.length} host(s): ${p.join(" ")}`)};return n&&l("SERVERS",i),r&&l("SENTINELS",a),{...fu(t),namespace:t.text("NAMESPACE"),podName:s,
-    ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.oneOf("ENGINE",["red\
-    is","valkey"]),hasServer:n,hasSentinel:r,redisPort:t.port("REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROL\
-    E_PORT"),peerPort:t.port("PEER_PORT"),gatewayPort:t.has("GATEWAY_PORT")?t.port("GATEWAY_PORT"):void 0,podIps:t.has("GATEWAY_PORT")?t.text("POD_IPS").split(","):
-    void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,
-    "pairs of a name and a number, such as 'TILT-PERIOD 5000 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",imports:{isSite:c(
-    "STANDBY"),isFormerSite:t.optional("STANDBY")==="no",mayRestore:c("RESTORE"),mayReceive:c("RECEIVE")},memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile(
-    "PASSWORD_FILE"),sentinelPassword:rb(t),exporter:sb(t),tls:ob(t),users:ab(t),usersDir:t.has("USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.
-    path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function rb(t){if(!t.has("SE\
-    NTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function sb(t){if(t.has("EXPORTER_PASSWORDS"))
-    return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function ob(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","\
-    optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:ib(t)}}function ib(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_\
-    PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function ab(t){if(t.
-    has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.optional("DRILL_USER")}}function Dt(t){return t.startsWith("*")?
-    void 0:t.split(" ")[0]}function Us({tls:t,bind:e,local:n}){return t?.transition?n:e}var Ou=require("node:fs"),cd=require("node:path");var Mu=require("node:crypto"),ke=require("node:fs"),tt=384;function G(t,e){let n=`${t}.new`;(0,ke.writeFileSync)(n,e,{mode:tt}),(0,ke.renameSync)(n,t)}function N(t){
-    try{return(0,ke.readFileSync)(t,"utf8")}catch{return}}function q(t){(0,ke.rmSync)(t,{force:!0})}function Jt(t,e){(0,ke.writeFileSync)(t,e,{mode:tt})}function Nn(t,e){
-    let n=`${t}.${(0,Mu.randomUUID)()}`;Jt(n,e);try{return(0,ke.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{q(n)}}function yr(t){let e=(0,ke.statSync)(
-    t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Bs="switchover.json";function xu(t,e){let n=(0,cd.join)(t,Bs),r=(0,Ou.existsSync)(n)?N(n):void 0;if(r!==void 0)try{q(n);let s=JSON.parse(r);return Number.isSafeInteger(
-    s.unixMs)?{...ld(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function ld(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
+    oneOf("PERSISTENT",["yes","snapshots","no"]),c=t.port("REDIS_PORT"),l=p=>t.has(p)&&t.oneOf(p,["yes","no"])==="yes",u=(p,f)=>{f.length===0||o<f.length||t.problems.
+    push(`${p} must name a host for ordinal ${o}, got ${f.length} host(s): ${f.join(" ")}`)};return n&&u("SERVERS",i),r&&u("SENTINELS",a),{...Su(t),namespace:t.text(
+    "NAMESPACE"),podName:s,ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.
+    oneOf("ENGINE",["redis","valkey"]),hasServer:n,hasSentinel:r,redisPort:c,serverPort:t.has("GATEWAY_PORT")?wu:c,sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.
+    port("AGENT_PORT"),rolePort:t.port("ROLE_PORT"),peerPort:t.port("PEER_PORT"),gatewayPort:t.has("GATEWAY_PORT")?t.port("GATEWAY_PORT"):void 0,bind:t.text("BIND"),
+    local:t.text("LOCAL"),servers:i,sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"pairs of a name and a\
+     number, such as 'TILT-PERIOD 5000 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",imports:{isSite:l("STANDBY"),isFormerSite:t.
+    optional("STANDBY")==="no",mayRestore:l("RESTORE"),mayReceive:l("RECEIVE")},memory:t.number("MEMORY_MIB",1)*2**20,internalPasswordFile:t.path("INTERNAL_PASSWORD\
+    _FILE"),passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:mb(t),exporter:hb(t),tls:yb(t),usersDir:t.path("USERS_DIR"),configDir:t.path("CONFIG_DIR"),
+    dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path("KEPT_DIR")}}function mb(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile(
+    "SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function hb(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.
+    port("EXPORTER_PORT")}}function yb(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,
+    transition:gb(t)}}function gb(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf(
+    "TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function Lt(t){return t.startsWith("*")?void 0:t.split(" ")[0]}function hd({tls:t,
+    bind:e,local:n}){return t?.transition?n:e}var Tu=require("node:fs"),yd=require("node:path");var Iu=require("node:crypto"),Te=require("node:fs"),rt=384;function Y(t,e){let n=`${t}.new`;(0,Te.writeFileSync)(n,e,{mode:rt}),(0,Te.renameSync)(n,t)}function N(t){
+    try{return(0,Te.readFileSync)(t,"utf8")}catch{return}}function q(t){(0,Te.rmSync)(t,{force:!0})}function tn(t,e){(0,Te.writeFileSync)(t,e,{mode:rt})}function _n(t,e){
+    let n=`${t}.${(0,Iu.randomUUID)()}`;tn(n,e);try{return(0,Te.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{q(n)}}function mr(t){let e=(0,Te.statSync)(
+    t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Bs="switchover.json";function _u(t,e){let n=(0,yd.join)(t,Bs),r=(0,Tu.existsSync)(n)?N(n):void 0;if(r!==void 0)try{q(n);let s=JSON.parse(r);return Number.isSafeInteger(
+    s.unixMs)?{...gd(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function gd(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
     Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function Hs(t,e){let n={...e,
-    unixMs:Date.now()};return Nn((0,cd.join)(t,Bs),JSON.stringify(n))}var Pu=require("node:path");var ud="agent.json",Vs=class{path;text;constructor(e){this.path=(0,Pu.join)(e,ud),this.text=N(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&(G(this.path,n),this.text=n)}};var _u=require("node:http");var ku="relay.json",Iu="/drain",Tu="/heartbeat";var cb=250,lb=3e3,qs=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+lb,this.connect()}context;address;downAt;connect(){(0,_u.request)(
-    {...this.address,path:Tu,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
-    ()=>this.connect(),cb).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var nv=require("node:crypto"),rv=require("node:fs");var fp=require("node:timers/promises");function z(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Gs(t){
-    let e=z(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up",o=e.get("repl_backlog_active")==="1";return{role:r?"repli\
-    ca":"master",loading:e.get("loading")==="1",offset:oe(e,r?"slave_repl_offset":"master_repl_offset",0),priority:oe(e,"slave_priority",-1),master:e.get("master_ho\
-    st")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?pd(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?pd(e,"master_link_down_since_se\
-    conds"):0,replicas:fd(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",streamOffset:o?
-    oe(e,"master_repl_offset",0):void 0,previousId:e.get("master_replid2"),backlogStart:o?oe(e,"repl_backlog_first_byte_offset",0):void 0,changes:oe(e,"rdb_changes_\
-    since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function Nu(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
-    reduce((e,[,n])=>e+Number(n),0)}function fd(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=gr(r);e.push({host:s.get("ip")??"",port:oe(s,"\
-    port",0),state:s.get("state")??"",offset:oe(s,"offset",0),lagMs:pd(s,"lag")})}return e}function gr(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function oe(t,e,n){
-    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function pd(t,e){let n=oe(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function Cu(t){let e=[...t.matchAll(/^module:name=([^,\r\n]+)/gm)].map(([,n])=>n);return new Map([...z(t),["modules",e.join(",")]])}function Ys(t){let e=new Map;
-    for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function md(t){return[...Ys(t).values()].
-    reduce((e,n)=>e+n,0)}function Lu(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var lp=require("node:crypto"),up=require("node:path");var Rd=require("node:fs"),Ed=require("node:path");var Du=require("node:crypto"),Zt=["agent","replication","sentinel","exporter","mover","gateway","diagnostics"],Fu="backup";function St(t,e){return(0,Du.createHmac)(
-    "sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}var Ks="cdk8s-redis-sentinel:",Xs="aUTH";var ju=require("node:crypto");var ub=/<([a-z][a-z-]*)>/g;function hd(t,e,n){let r=c=>new Error(`${t} in the ConfigMap ${c}. Apply the manifests without changes to that file.`),s=new Map(Object.entries(n).filter(([,c])=>c!==
-    void 0)),o=new Set(s.keys()),i=e.replace(/^\s*#.*$/gm,"").replace(ub,(c,l)=>{if(!s.has(l))throw r(`has the placeholder ${c}, for which the agent has no value`);
-    return o.delete(l),[s.get(l)].flat().join(`
-    `)}),[a]=o;if(a!==void 0)throw r(`lacks the line with <${a}>`);return`${i.split(`
-    `).filter(c=>c!=="").join(`
-    `)}
-    `}var re={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var qe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Cn(t){return 9e14+Math.floor(t)}function Sr(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}var Sd=1;function $u(t){return hd("redis.conf",t.template,{...Bu("redis",t),...gd("replication",t.login),"busy-reply-ms":t.busyReplyMs,"pid-file":nt(t.pidFile),
-    "load-directives":t.loadDirectives??[],"closed-port":Sd})}function Wu(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,servers:i,sentinels:a,sentinelIds:d,downAfter:c}=t,
-    l=hd("sentinel.conf",t.template,{...Bu("sentinel",t),...gd("peer",t.sentinelLogin),...gd("server",t.serverLogin),"sentinel-id":d[a.indexOf(s)],"master-address":o,
-    "master-port":r,"config-epoch":t.configEpoch,"leader-epoch":t.leaderEpoch,"current-epoch":t.currentEpoch,"known-replicas":i.filter(u=>u!==o).map(u=>`sentinel kn\
-    own-replica ${e} ${u} ${r}`),"known-sentinels":a.flatMap((u,p)=>u===s?[]:`sentinel known-sentinel ${e} ${u} ${n} ${d[p]}`)});return c===void 0?l:`${l}sentinel d\
-    own-after-milliseconds ${e} ${c}
-    `}function zs(...t){return(0,ju.createHash)("sha1").update(t.join("/")).digest("hex")}function Qs(t,e){let n,r={configEpoch:0,leaderEpoch:0,currentEpoch:0};for(let s of(t??
-    "").split(`
-    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r.currentEpoch=yd(a[0]):i==="config-epoch"&&a[0]===
-    e?r.configEpoch=yd(a[1]):i==="leader-epoch"&&a[0]===e&&(r.leaderEpoch=yd(a[1])))}return{master:n,...r}}function yd(t){return t!==void 0&&/^\d+$/.test(t)&&Number(
-    t)<Cn(Date.now())?Number(t):0}function Uu({used:t,accepted:e},n=[]){let r=(...s)=>["user default on",...s,"~* &* +@all",...n].join(" ");return t===void 0?{userLines:n.
-    length===0?[]:[r("nopass")]}:e!==void 0?{password:t,userLines:[r(nt(`>${t}`),nt(`>${e}`))]}:{password:t,userLines:n.length===0?[]:[r(nt(`>${t}`))]}}function gd(t,{
-    user:e,password:n}){return{[`${t}-user`]:e,[`${t}-password`]:n===void 0?void 0:nt(n)}}function Bu(t,e){let{bind:n,port:r,dir:s,me:o,auth:i,tls:a}=e;return{"bind\
-    -addresses":n,...a?pb(t,r,a):{port:r},"own-address":o,"announced-port":r,"data-directory":nt(s),password:i.password===void 0?void 0:nt(i.password),"acl-users":i.
-    userLines}}function pb(t,e,n){let r=n.transition?.[t],s=Object.entries(vd(n.dir)).map(([o,i])=>[o,nt(i)]);return{port:r?.plain,"tls-port":r?.tls??e,...Object.fromEntries(
-    s)}}function vd(t){return{"tls-cert-file":`${t}/${re.cert}`,"tls-key-file":`${t}/${re.key}`,"tls-ca-cert-file":`${t}/${re.ca}`}}function nt(t){return`"${t.replace(
-    /[\\"]/g,"\\$&")}"`}var Vu=require("node:crypto"),qu=require("node:fs"),Gu=require("node:path");function Ge(t){let e;try{e=(0,qu.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
+    unixMs:Date.now()};return _n((0,yd.join)(t,Bs),JSON.stringify(n))}var Nu=require("node:path");var Sd="agent.json",Vs=class{path;text;constructor(e){this.path=(0,Nu.join)(e,Sd),this.text=N(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=JSON.stringify(e);n!==this.text&&(Y(this.path,n),this.text=n)}};var ju=require("node:http");var Cu="relay.json",Lu="redis.sock",Du="/drain",Fu="/heartbeat";var wb=250,bb=3e3,qs=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+bb,this.connect()}context;address;downAt;refusedAt;connect(){
+    (0,ju.request)({...this.address,path:Fu,method:"POST",agent:!1},e=>{e.on("data",n=>this.receive(n)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once(
+    "close",()=>setTimeout(()=>this.connect(),wb).unref()).end()}receive(e){e.includes("!")&&(this.refusedAt=this.context.clock.now()),this.expireIn(3500)}expireIn(e){
+    let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var cv=require("node:crypto"),lv=require("node:fs");var Sp=require("node:timers/promises");function X(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Gs(t){
+    let e=X(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up",o=e.get("repl_backlog_active")==="1";return{role:r?"repli\
+    ca":"master",loading:e.get("loading")==="1",offset:se(e,r?"slave_repl_offset":"master_repl_offset",0),priority:se(e,"slave_priority",-1),master:e.get("master_ho\
+    st")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?vd(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?vd(e,"master_link_down_since_se\
+    conds"):0,replicas:wd(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",streamOffset:o?
+    se(e,"master_repl_offset",0):void 0,previousId:e.get("master_replid2"),backlogStart:o?se(e,"repl_backlog_first_byte_offset",0):void 0,changes:se(e,"rdb_changes_\
+    since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function $u(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
+    reduce((e,[,n])=>e+Number(n),0)}function wd(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=hr(r);e.push({host:s.get("ip")??"",port:se(s,"\
+    port",0),state:s.get("state")??"",offset:se(s,"offset",0),lagMs:vd(s,"lag")})}return e}function hr(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function se(t,e,n){
+    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function vd(t,e){let n=se(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function Wu(t){let e=[...t.matchAll(/^module:name=([^,\r\n]+)/gm)].map(([,n])=>n);return new Map([...X(t),["modules",e.join(",")]])}function Ys(t){let e=new Map;
+    for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function bd(t){return[...Ys(t).values()].
+    reduce((e,n)=>e+n,0)}function Uu(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var hp=require("node:crypto"),yp=require("node:path");var Zu=require("node:crypto"),ep=require("node:fs"),xd=require("node:path");var Bu=require("node:crypto"),Rd="cli:admin",Ks=["agent","replication","sentinel","exporter","mover","gateway","diagnostics",Rd],Hu="backup",Vu="verification";function de(t,e){
+    return(0,Bu.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function ce(t,e){return{user:t,password:de(e,t)}}var Xs="cdk8s-redis-\
+    sentinel:",zs="aUTH";var Xu=require("node:crypto"),zu=require("node:fs"),Qu=require("node:path");var Rb="/etc/redis-sentinel/internal-auth",bT=`${Rb}/password`,Eb="/etc/redis-sentinel/auth",RT=`${Eb}/password`,Ab="/etc/redis-sentinel/sentinel-auth",ET=`${Ab}\
+    /password`;var qu="passwords",Ed="/etc/redis-sentinel/program",AT=`${Ed}/backup.cjs`,MT=`${Ed}/mover.cjs`,xT=`${Ed}/bridge.cjs`;var Qs="/data";var Gu="certificate",Mb="/run/redis-sentinel-exporter",OT=`${Mb}/passwords.json`,Yu="sentinel.sock";function _e(t){let e;try{e=(0,zu.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
-    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var Yu="the Secret's password is missing. \
-    Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes",rt=class t{constructor(e,n){this.
-    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,Gu.join)(e,r),o=N(s);if(o)return new t(s,Hu(o));
-    if(n.value!==void 0)return Nn(s,wd([n.value])),new t(s,Hu(N(s)??wd([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){
-    G(this.path,wd([e,n])),this.current=[e,n]}redacted(e){return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function wd([t,e=""]){return`${t}
+    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var Dt=class t{constructor(e,n){this.path=
+    e;this.current=n}path;current;static load(e,n){let r=(0,Qu.join)(e,qu),s=N(r);if(s)return new t(r,Ku(s));if(n.value!==void 0)return _n(r,Ad([n.value])),new t(r,
+    Ku(N(r)??Ad([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){Y(this.path,Ad([e,n])),this.current=[e,n]}redacted(e){
+    return this.current.flatMap(r=>r?de(r,"sentinel"):[]).reduce((r,s)=>r.replaceAll(s,"***"),e)}};function Ad([t,e=""]){return`${t}
     ${e}
-    `}function Hu(t){let[e="",n=""]=t.split(`
-    `);return[e,n===""?void 0:n]}function st(t){return(0,Vu.createHash)("sha256").update(t).digest("hex")}var Xu={server:"users.acl",sentinel:"sentinel-users.acl"};function Y({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:St(
-    n,e)}}function Zs(t,e){return{user:Y(t,"agent","").user,get used(){return Y(t,"agent",e.used).password},get accepted(){return Y(t,"agent",e.accepted).password}}}
-    var Js=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;auth(e,n,r=[]){if(this.settings.users)return{
-    userLines:this.userLines(e).map(i=>[i,...r].join(" "))};let{password:s,userLines:o}=Uu(n,r);return{password:s,userLines:[...o,...this.userPasswords?this.userLines(
-    e):[]]}}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${Qu(s)} ${r}`})}internalUserCommands(e){
-    let n=[];for(let{name:r,permissions:s}of this.templates(e)){let o=bd(r)?void 0:this.hashesOf(r,s);o&&n.push(Ku(r,o))}return n}userPasswordCommand(e){return Ku(e,
-    this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){if(/^(off|on nopass)\b/.test(n))return;if(bd(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.
-    passwords,o=Zt.includes(e);return[r,s].flatMap(i=>i===void 0?[]:st(o?St(i,e):i))}templates(e){return zu((0,Rd.readFileSync)((0,Ed.join)(this.settings.configDir,
-    Xu[e]),"utf8"))}};function ot({configDir:t}){let e=(0,Rd.readFileSync)((0,Ed.join)(t,Xu.server),"utf8");return zu(e).flatMap(({name:n})=>bd(n)?n:[])}function bd(t){
-    return t!=="default"&&!Zt.includes(t)}function zu(t){return t.split(`
-    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function Qu(t){return t.length===0?"off":["on",
-    ...t.map(e=>`#${e}`)].join(" ")}function Ku(t,e){return["ACL","SETUSER",t,"resetpass",...Qu(e).split(" ")]}function Ju(t,e){return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&
-    t.rewriting===e.rewriting&&t.rejections===e.rejections&&t.fileWrites===e.fileWrites&&(t.role==="master"||zt(t)&&zt(e))&&t.replicas.length===e.replicas.length&&t.
-    replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=gt==s.lagMs<=gt,i=!n.online||n.offset>=e.offset;return n.address===s.address&&n.online===s.online&&o&&i})}
-    function Zu(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===
+    `}function Ku(t){let[e="",n=""]=t.split(`
+    `);return[e,n===""?void 0:n]}function st(t){return(0,Xu.createHash)("sha256").update(t).digest("hex")}function Md({passwordsDir:t,internalPasswordFile:e}){let n=Dt.
+    load(t,_e(e));if(!n)throw new Error("The internal Secret has no valid password. Run status to see why.");return n.used}var xb={server:"users.acl",sentinel:"sentinel-users.acl"},Ob="(~* +@write)";function Zs(t){return{user:"agent",get used(){return de(t.used,"agent")},get accepted(){
+    return t.accepted&&de(t.accepted,"agent")}}}var Js=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;serverAuth(e){
+    let n=Nn(this.settings,"server").map(s=>[this.userLine("server",s),...e,...s.name==="default"?[Ob]:[]].join(" ")),r=this.userPasswords.find("server","default")?.
+    file;return{password:r&&(_e(r).value??(0,Zu.randomBytes)(32).toString("hex")),userLines:n}}sentinelAuth(){return{userLines:Nn(this.settings,"sentinel").map(e=>this.
+    userLine("sentinel",e))}}afterLoadCommand(){let{permissions:e=""}=Nn(this.settings,"server").find(({name:n})=>n==="default")??{};return["ACL","SETUSER","default",
+    "clearselectors",...e.match(/\(.*?\)/g)??[]]}internalUserCommands(e){return Nn(this.settings,e).flatMap(({name:n})=>yr(n)?[Ju(n,this.internalHashes(n))]:[])}userPasswordCommand({
+    id:e,name:n}){return Ju(n,this.userPasswords.hashesOf(e))}userLine(e,{name:n,permissions:r}){let s=this.userPasswords.find(e,n),o=yr(n)?this.internalHashes(n):s&&
+    this.userPasswords.hashesOf(s.id);return["user",n,...o?np(o):[],r].join(" ")}internalHashes(e){let{used:n,accepted:r}=this.passwords;return[n,r].flatMap(s=>s?st(
+    de(s,e)):[])}};function Ft(t){let{usersDir:e,passwordFile:n="",sentinelPassword:r}=t,s=new Map;for(let o of["server","sentinel"])for(let{name:i,permissions:a}of Nn(
+    t,o)){if(yr(i)||/^(off|on nopass)\b/.test(a))continue;let d=i==="default"&&o==="sentinel"&&typeof r=="object",c=d?"default:sentinels":i,l=d?r.file:i==="default"?
+    n:(0,xd.join)(e,i);s.set(c,{id:c,name:i,file:l,parts:[...s.get(c)?.parts??[],o]})}return[...s.values()]}function tp(t,e){return Nn(t,e).flatMap(({name:n,permissions:r})=>r.
+    startsWith("off")?[]:n)}function yr(t){return Ks.includes(t)}function Nn({configDir:t},e){return(0,ep.readFileSync)((0,xd.join)(t,xb[e]),"utf8").split(`
+    `).flatMap(r=>{let[,s,o]=/^user (\S+) (.+)$/.exec(r)??[];return s===void 0||o===void 0?[]:{name:s,permissions:o}})}function np(t){return t.length===0?["off"]:["\
+    on",...t.map(e=>`#${e}`)]}function Ju(t,e){return["ACL","SETUSER",t,"resetpass",...np(e)]}function rp(t,e){return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&
+    t.rewriting===e.rewriting&&t.rejections===e.rejections&&t.fileWrites===e.fileWrites&&(t.role==="master"||Zt(t)&&Zt(e))&&t.replicas.length===e.replicas.length&&t.
+    replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=yt==s.lagMs<=yt,i=!n.online||n.offset>=e.offset;return n.address===s.address&&n.online===s.online&&o&&i})}
+    function sp(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===
     e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.monitorsReplica===e.monitorsReplica&&t.isForced===e.isForced&&t.downAfter===e.downAfter&&t.hasLinkedReplica===
-    e.hasLinkedReplica}var Ft=require("node:path");var Ln=require("node:fs"),me=require("node:fs/promises"),w={existsSync:Ln.existsSync,link:me.link,mkdir:me.mkdir,open:me.open,readdir:me.readdir,readdirSync:Ln.readdirSync,
-    readFileSync:Ln.readFileSync,rename:me.rename,rm:me.rm,stat:me.stat,utimes:me.utimes};function he(t){try{return w.readFileSync(t,"utf8")}catch(e){if(["ENOENT","\
-    ENOTDIR"].includes(`${e.code}`))return;throw e}}var ce="appendonlydir",Se="appendonly.aof.manifest",ep=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,fb=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;
-    async function eo(t){let e=await w.open((0,Ft.join)(t,Se),"r").then(s=>s.readFile("utf8").finally(()=>s.close())).catch(s=>{if(s.code!=="ENOENT"&&s.code!=="ENOT\
+    e.hasLinkedReplica}var jt=require("node:path");var Cn=require("node:fs"),he=require("node:fs/promises"),v={existsSync:Cn.existsSync,link:he.link,mkdir:he.mkdir,open:he.open,readdir:he.readdir,readdirSync:Cn.readdirSync,
+    readFileSync:Cn.readFileSync,rename:he.rename,rm:he.rm,stat:he.stat,utimes:he.utimes};function ye(t){try{return v.readFileSync(t,"utf8")}catch(e){if(["ENOENT","\
+    ENOTDIR"].includes(`${e.code}`))return;throw e}}var le="appendonlydir",ve="appendonly.aof.manifest",op=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,kb=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;
+    async function eo(t){let e=await v.open((0,jt.join)(t,ve),"r").then(s=>s.readFile("utf8").finally(()=>s.close())).catch(s=>{if(s.code!=="ENOENT"&&s.code!=="ENOT\
     DIR")throw s;return""});if(!e.endsWith(`
     `))return;let n,r=[];for(let s of e.slice(0,-1).split(`
-    `)){let o=fb.exec(s);if(!o)return;let i=(0,Ft.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function Fn({base:t,increments:e}){
-    let n=(r,s)=>`file ${r} seq ${Dn(r)} type ${s}
-    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Dn(t){return Number(ep.exec(t??"")?.[1])}function tp(t){return t.filter(e=>ep.test(
-    e)).sort((e,n)=>Dn(e)-Dn(n))}async function vt(t){let e=tp(await w.readdir(t)),n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.
-    at(-1),increments:n.length>1?r.slice(-1):r},o=await eo(t);if(!o)return{...s,fault:`${Se} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.
-    includes(c));if(i)return{...s,fault:`${i} is missing, although ${Se} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await w.
-    stat((0,Ft.join)(t,a))).size>0?{...s,fault:`${Se} does not list ${a}`}:o}async function to(t){return(await eo((0,Ft.join)(t,"redis",ce)))?.base??""}async function wt(t,e,n){
-    let r=await w.open(t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),0,n,e);return s.subarray(0,o)}finally{await r.close()}}var Ad=2**18;async function*it(t,{
-    start:e,end:n}){let r=await w.open(t,"r");try{let s=Buffer.allocUnsafe(Math.min(Ad,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-
-    o),o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function no(t){for(let{size:e}=await w.
-    stat(t);e>0;e-=Ad){let n=Math.max(0,e-Ad),r=await wt(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function np(t){try{let e=(0,Ft.join)(
-    t,"redis",ce),n=w.readdirSync(e);if(n.some(s=>/^temp-.*\.incr$/.test(s)))return!0;let r=tp(n).findLast(s=>s.includes(".incr."));return r!==void 0&&!w.readFileSync(
-    (0,Ft.join)(e,Se),"utf8").includes(r)}catch{return!0}}function Md(t){let e=0;for(let s of t){e+=16;for(let o of s)e+=16+Buffer.byteLength(o)}let n=Buffer.allocUnsafe(e),r=0;for(let s of t){r+=n.write(`*${s.length}\r\
+    `)){let o=kb.exec(s);if(!o)return;let i=(0,jt.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function Dn({base:t,increments:e}){
+    let n=(r,s)=>`file ${r} seq ${Ln(r)} type ${s}
+    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Ln(t){return Number(op.exec(t??"")?.[1])}function ip(t){return t.filter(e=>op.test(
+    e)).sort((e,n)=>Ln(e)-Ln(n))}async function gt(t){let e=ip(await v.readdir(t)),n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.
+    at(-1),increments:n.length>1?r.slice(-1):r},o=await eo(t);if(!o)return{...s,fault:`${ve} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.
+    includes(c));if(i)return{...s,fault:`${i} is missing, although ${ve} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await v.
+    stat((0,jt.join)(t,a))).size>0?{...s,fault:`${ve} does not list ${a}`}:o}async function to(t){return(await eo((0,jt.join)(t,"redis",le)))?.base??""}async function St(t,e,n){
+    let r=await v.open(t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),0,n,e);return s.subarray(0,o)}finally{await r.close()}}var Od=2**18;async function*ot(t,{
+    start:e,end:n}){let r=await v.open(t,"r");try{let s=Buffer.allocUnsafe(Math.min(Od,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-
+    o),o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function no(t){for(let{size:e}=await v.
+    stat(t);e>0;e-=Od){let n=Math.max(0,e-Od),r=await St(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function ap(t){try{let e=(0,jt.join)(
+    t,"redis",le),n=v.readdirSync(e);if(n.some(s=>/^temp-.*\.incr$/.test(s)))return!0;let r=ip(n).findLast(s=>s.includes(".incr."));return r!==void 0&&!v.readFileSync(
+    (0,jt.join)(e,ve),"utf8").includes(r)}catch{return!0}}function kd(t){let e=0;for(let s of t){e+=16;for(let o of s)e+=16+Buffer.byteLength(o)}let n=Buffer.allocUnsafe(e),r=0;for(let s of t){r+=n.write(`*${s.length}\r\
 
     `,r,"latin1");for(let o of s)r+=n.write(`$${Buffer.byteLength(o)}\r
     `,r,"latin1"),r+=typeof o=="string"?n.write(o,r):o.copy(n,r),r+=n.write(`\r
-    `,r,"latin1")}return n.subarray(0,r)}function rp(t){return`*${t.length}\r
+    `,r,"latin1")}return n.subarray(0,r)}function dp(t){return`*${t.length}\r
     ${t.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}function K(t){return Array.isArray(t)}function sp(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
-    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Ie(t){return t.kind!=="silent"?t.message:t.message??`n\
-    o reply within ${Math.round(t.afterMs)} ms`}var Od={replyBytes:67108864,lineBytes:65536,depth:16},Re=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},op=32,mb=64*1024,hb={"+":t=>t,"-":t=>({
-    error:t}),":":Sb,"(":t=>t,",":vb,"#":t=>t==="t"?1:0,_:()=>null},yb=["$","!","="],gb={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},ip=13,ap=10,ro=class{constructor(e,n=Od,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    `).join("")}`}function K(t){return Array.isArray(t)}function cp(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
+    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Ne(t){return t.kind!=="silent"?t.message:t.message??`n\
+    o reply within ${Math.round(t.afterMs)} ms`}var Pd={replyBytes:67108864,lineBytes:65536,depth:16},Ee=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},lp=32,Pb=64*1024,Ib={"+":t=>t,"-":t=>({
+    error:t}),":":Nb,"(":t=>t,",":Cb,"#":t=>t==="t"?1:0,_:()=>null},Tb=["$","!","="],_b={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},up=13,pp=10,ro=class{constructor(e,n=Pd,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
-    ap,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new Re(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
-    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==ip)throw new Re("a line does not end in CR LF");let d=String.
+    pp,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new Ee(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
+    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==up)throw new Ee("a line does not end in CR LF");let d=String.
     fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
-    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==ip||a[d+s+1]!==ap)throw new Re("a bulk\
+    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==up||a[d+s+1]!==pp)throw new Ee("a bulk\
      string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
-    4):c),o}parseLine(e,n){let r=hb[e]?.(n),s=gb[e];if(r!==void 0)this.add(r);else if(yb.includes(e))this.startBulk(e,dp(n));else if(s)this.startList(s.kind,s.per*dp(
-    n));else throw new Re(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
-    if(3*n>this.limits.replyBytes)throw new Re(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new Re(`lists nested more than ${this.limits.
-    depth} deep`);if(e==="push"&&this.open.length>0)throw new Re("a push message inside a reply");n<0?this.add(null):(this.count(op),this.open.push({kind:e,items:[],
-    left:n}),this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(op),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.
+    4):c),o}parseLine(e,n){let r=Ib[e]?.(n),s=_b[e];if(r!==void 0)this.add(r);else if(Tb.includes(e))this.startBulk(e,fp(n));else if(s)this.startList(s.kind,s.per*fp(
+    n));else throw new Ee(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
+    if(3*n>this.limits.replyBytes)throw new Ee(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new Ee(`lists nested more than ${this.limits.
+    depth} deep`);if(e==="push"&&this.open.length>0)throw new Ee("a push message inside a reply");n<0?this.add(null):(this.count(lp),this.open.push({kind:e,items:[],
+    left:n}),this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(lp),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.
     open.at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(
-    e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new Re(`a rep\
+    e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new Ee(`a rep\
     ly of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));
-    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>mb&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function Sb(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new Re(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function vb(t){
-    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function dp(t){if(!/^(-1|\d{1,15})$/.test(t))throw new Re(
-    `'${t.slice(0,40)}' is not a length`);return Number(t)}var vr=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>Pb&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function Nb(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new Ee(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Cb(t){
+    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function fp(t){if(!/^(-1|\d{1,15})$/.test(t))throw new Ee(
+    `'${t.slice(0,40)}' is not a length`);return Number(t)}var gr=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
-    timeout=setTimeout(n,Math.min(e,this.ms))}};function xd(t,e,n){let r;return new Promise((s,o)=>{let i=setTimeout(()=>s(void 0),Math.max(0,t)),a=()=>o(n?.reason);
-    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var cp=["subscribe","psubscribe","ssubscribe"],wb=["message","pmessage","smessage"],bb=["CLIENT","REPLY","SKIP"],Rb=1e3,Eb=1e4,jt=class t{constructor(e,n){this.
+    timeout=setTimeout(n,Math.min(e,this.ms))}};function Id(t,e,n){let r;return new Promise((s,o)=>{let i=setTimeout(()=>s(void 0),Math.max(0,t)),a=()=>o(n?.reason);
+    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var mp=["subscribe","psubscribe","ssubscribe"],Lb=["message","pmessage","smessage"],Db=["CLIENT","REPLY","SKIP"],Fb=1e3,jb=1e4,$t=class t{constructor(e,n){this.
     endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new ro((r,s)=>this.receive(
-    r,s),n.limits,n.encoding),this.socket=$s(e,r=>this.take(r)),this.socket.on("error",r=>this.end(bu(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"\
+    r,s),n.limits,n.encoding),this.socket=Ws(e,r=>this.take(r)),this.socket.on("error",r=>this.end(xu(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"\
     refused",message:"the connection was closed"})),n.idleTimeoutMs&&this.closeWhenIdle(n.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){return new t(
     e,n)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
     replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.
-    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??Eb)){let i=performance.now()-s.sentAt;
-    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(bb,r),new Promise(i=>this.enqueue(e,i,n))}close(){
+    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??jb)){let i=performance.now()-s.sentAt;
+    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(Db,r),new Promise(i=>this.enqueue(e,i,n))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=Rb}=this.endpoint,r=vu(this.endpoint);this.connectTimer=new vr(n,()=>{this.readyAt===
-    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&wu(s.message);s.kind==="reply"||o?
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=Fb}=this.endpoint,r=Au(this.endpoint);this.connectTimer=new gr(n,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&Mu(s.message);s.kind==="reply"||o?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
-    let s=performance.now(),o=cp.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Pd(i,{kind:"silent",
-    afterMs:performance.now()-s});i.timer=new vr(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(Ab)?e.map(rp).join(""):Md(e)),this.
-    outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(n){if(!(n instanceof Re))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.
-    ended)return;let r=K(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&cp.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(K(e)&&(n||this.subscribed&&wb.includes(String(r)))){this.options.onPush?.(e);return}let o=Mb(e);s&&2*++this.replied>=this.pending.length&&(this.
-    pending.splice(0,this.replied),this.replied=0),s?Pd(s,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
+    let s=performance.now(),o=mp.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Td(i,{kind:"silent",
+    afterMs:performance.now()-s});i.timer=new gr(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every($b)?e.map(dp).join(""):kd(e)),this.
+    outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(n){if(!(n instanceof Ee))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.
+    ended)return;let r=K(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&mp.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(K(e)&&(n||this.subscribed&&Lb.includes(String(r)))){this.options.onPush?.(e);return}let o=Wb(e);s&&2*++this.replied>=this.pending.length&&(this.
+    pending.splice(0,this.replied),this.replied=0),s?Td(s,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
-    if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))Pd(n,e);this.settleReady(e),this.
-    settleClosed(e)}}};async function Ye(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=jt.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.
-    close(),i}function Ab(t){return t.every(e=>typeof e=="string")}function Pd(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Mb(t){
-    return typeof t!="object"||t===null||K(t)?{kind:"reply",reply:t}:{kind:sp(t.error),message:t.error}}var wr=1e3,br=1e3,Ke={...Od,replyBytes:6*1024*1024},Ee=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
-    readyAt}ask(e,n,r,s){let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:s,timeoutMs:r},n,o)}request(e,n=br){return new Promise(r=>this.
+    if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))Td(n,e);this.settleReady(e),this.
+    settleClosed(e)}}};async function Ye(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=$t.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.
+    close(),i}function $b(t){return t.every(e=>typeof e=="string")}function Td(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Wb(t){
+    return typeof t!="object"||t===null||K(t)?{kind:"reply",reply:t}:{kind:cp(t.error),message:t.error}}var Sr=1e3,vr=1e3,Ke={...Pd,replyBytes:6*1024*1024},Ae=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
+    readyAt}ask(e,n,r,s){let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:s,timeoutMs:r},n,o)}request(e,n=vr){return new Promise(r=>this.
     ask(e,r,n))}async replyTo(e,n){let r=await this.request(e,n);return r.kind==="reply"?r.reply:void 0}async runAll(e,n){return(await Promise.all(e.map(s=>this.request(
     s,n)))).every(({kind:s})=>s==="reply")}abort(){let{session:e}=this;e&&(e.isAborted=!0,this.end(e),e.connection.close())}send(e,n,r){this.session??=this.open();let{
     session:s}=this,{args:o,timeoutMs:i,noReplyCommand:a}=e;s.connection.send(o,i,a).then(d=>{if(d.kind==="denied"&&s.readyAt===void 0&&r>1){(this.session===void 0||
     this.session===s)&&(this.usesSecondPassword=!this.usesSecondPassword),this.end(s),this.send(e,n,r-1);return}n(s.isAborted?{kind:"silent",afterMs:0}:d)})}open(){
-    let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.usesSecondPassword&&r.accepted!==void 0?r.accepted:r.used,d=jt.open({...s(e,n),user:r.
-    user,password:a,connectTimeoutMs:wr},{setup:o,limits:Ke,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};
+    let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.usesSecondPassword&&r.accepted!==void 0?r.accepted:r.used,d=$t.open({...s(e,n),user:r.
+    user,password:a,connectTimeoutMs:Sr},{setup:o,limits:Ke,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};
     return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&
-    (this.session=void 0)}};var jn=class{link;constructor(e,n){this.link=new Ee({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
-    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(Ob(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
-    l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function Ob(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
+    (this.session=void 0)}};var Fn=class{link;constructor(e,n){this.link=new Ae({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
+    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(Ub(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
+    l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function Ub(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
     "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"r\
-    efused":"closed";default:return t.kind}}var so=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new jn(en(this.context,
-    o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}};function en({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[
-    ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Zs(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function oo(t,{
+    efused":"closed";default:return t.kind}}var so=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new Fn(nn(this.context,
+    o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}};function nn({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[
+    ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Zs(e);return{host:s,port:t.serverPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function oo(t,{
     canonical:e},n){let r=()=>t.info?.role==="master"?["stats"]:[],s=()=>t.contact!=="answered"||t.info?.role!=="master"&&!t.info?.linkUp,o=()=>["keyspace","stats",
-    ...s()?["server","modules"]:[]],i=n&&Pb(n);return{info:{commands:()=>[["INFO","replication","persistence",...n?o():r()]],take:(a,d)=>{let c=typeof a=="string"?Gs(
-    a):void 0;if(!c)return!1;let l=c.replicas.map(b=>({...b,address:e(b.address)})),u=!n&&/\nsync_full:(\d+)/.exec(String(a))?.[1],p=n&&/\nslave_read_repl_offset:(\d+)/.
+    ...s()?["server","modules"]:[]],i=n&&Hb(n);return{info:{commands:()=>[["INFO","replication","persistence",...n?o():r()]],take:(a,d)=>{let c=typeof a=="string"?Gs(
+    a):void 0;if(!c)return!1;let l=c.replicas.map(w=>({...w,address:e(w.address)})),u=!n&&/\nsync_full:(\d+)/.exec(String(a))?.[1],p=n&&/\nslave_read_repl_offset:(\d+)/.
     exec(String(a))?.[1],f=n&&/\nsecond_repl_offset:(\d+)/.exec(String(a))?.[1],m=n&&/\nunexpected_error_replies:(\d+)/.exec(String(a))?.[1],y={...c,master:e(c.master),
-    replicas:l,...p&&{receivedOffset:Number(p)},...n&&{fileWrites:kb(String(a))},...m&&{rejections:Number(m)},...n&&{engine:xb(String(a),i)??t.info?.engine},...f&&{
-    previousEnd:Number(f)-1},...u&&{fullSyncs:Number(u)},...n&&{...Ib(String(a),n),keys:Nu(String(a))}},S=Ju(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function xb(t,e){
-    return t.includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??[]).sort(),...e?[e]:[]].join(" "):void 0}function Pb({configDir:t}){
-    let e=N((0,up.join)(t,"redis.conf"))?.match(/^rename-command .*$/gm);return e?`renames:${(0,lp.createHash)("sha256").update(e.sort().join()).digest("hex").slice(
-    0,8)}`:void 0}function kb(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];return Number(e??0)+Number(n??0)-Number(t.includes(
+    replicas:l,...p&&{receivedOffset:Number(p)},...n&&{fileWrites:Vb(String(a))},...m&&{rejections:Number(m)},...n&&{engine:Bb(String(a),i)??t.info?.engine},...f&&{
+    previousEnd:Number(f)-1},...u&&{fullSyncs:Number(u)},...n&&{...qb(String(a),n),keys:$u(String(a))}},S=rp(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function Bb(t,e){
+    return t.includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??[]).sort(),...e?[e]:[]].join(" "):void 0}function Hb({configDir:t}){
+    let e=N((0,yp.join)(t,"redis.conf"))?.match(/^rename-command .*$/gm);return e?`renames:${(0,hp.createHash)("sha256").update(e.sort().join()).digest("hex").slice(
+    0,8)}`:void 0}function Vb(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];return Number(e??0)+Number(n??0)-Number(t.includes(
     `
-    rdb_bgsave_in_progress:1`))}function Ib(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
+    rdb_bgsave_in_progress:1`))}function qb(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
-    aof_rewrite_in_progress:1`)&&np(r),i=t.includes(`
-    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var Tb=3e3,pp=50,io=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(oo(e,this.
+    aof_rewrite_in_progress:1`)&&ap(r),i=t.includes(`
+    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var Gb=3e3,gp=50,io=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(oo(e,this.
     context.memberNames,this.context.settings).info.take(await this.send("INFO","replication","persistence","keyspace","stats")??null,0,[]),!e.info)throw new Error(
-    "the server does not reply");return e.info}async save(){let e=!1;for(let n=0;n<Tb;n+=pp){let r=z(String(await this.send("INFO","persistence"))),s=r.get("rdb_bgs\
+    "the server does not reply");return e.info}async save(){let e=!1;for(let n=0;n<Gb;n+=gp){let r=X(String(await this.send("INFO","persistence"))),s=r.get("rdb_bgs\
     ave_in_progress")==="0"&&r.get("loading")==="0";if(s&&r.get("rdb_changes_since_last_save")==="0"&&r.get("rdb_saves")!=="0")return;s&&!e&&await this.send("BGSAVE",
-    "SCHEDULE"),e||=s,await(0,fp.setTimeout)(pp)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.
-    me)?.replyTo(e)}};var mp="redis-sentinel:",at=`${mp}agent:mark`,hp=`${mp}agent:confirm`;function $t(t){return t.split(`
-    `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Id(n("\
-    addr")),field:n}})}function Id(t){return t.replace(/:\d+$|[[\]]/g,"")}function yp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("\
-    idle")),isSubscriber:e("flags").includes("P")}}function ao(t){let e=new Map;for(let{host:n,field:r}of t){let{connections:s=0,idle:o=0}=e.get(n)??{},i=Number(r("\
-    idle"))*1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}function gp(t){
-    return $t(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes("b")?e("id"):[]})}function dt(t){let e=Ae(t),n=r=>Number(e.get(r)??-1);return{master:Td(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
+    "SCHEDULE"),e||=s,await(0,Sp.setTimeout)(gp)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.
+    me)?.replyTo(e)}};var vp="redis-sentinel:",it=`${vp}agent:mark`,wp=`${vp}agent:confirm`;function Wt(t){return t.split(`
+    `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Nd(n("\
+    addr")),field:n}})}function Nd(t){return t.startsWith("/")?"relay":t.replace(/:\d+$|[[\]]/g,"")}function bp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(
+    e("idle")),isSubscriber:e("flags").includes("P")}}function ao(t){let e=new Map;for(let{host:n,field:r}of t){let{connections:s=0,idle:o=0}=e.get(n)??{},i=Number(
+    r("idle"))*1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}
+    function Rp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes("b")?e("id"):[]})}function at(t){let e=Me(t),n=r=>Number(e.get(r)??-1);return{master:Cd(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),monitorsReplica:e.
-    get("role-reported")==="slave"||void 0}}function Rr(t){return K(t)?t.map(e=>Td(Ae(e))):[]}function ct(t){return(K(t)?t.map(Ae):[]).map(n=>({...Td(n),priority:Number(
-    n.get("slave-priority")??-1),linkUp:n.get("master-link-status")==="ok",master:(n.get("master-host")??"").replace("?","")}))}function $n(t){if(!K(t)||typeof t[0]!=
-    "string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function Ae(t){let e=new Map;if(K(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function Td(t){return{id:t.get("runid")??"",host:t.
-    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}var Sp={};function g(t,e=Sp,n=""){return{name:t,fields:e,text:n}}function vp({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
-    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function W(t){return g("error",Sp,t)}var _d="agent-restarts-sentinel",co=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r}=this.
-    context,s=this.isOwn(e),o={...Er(this.context,s?r.local:e),onReady:s?()=>this.setDebug():void 0},i=new jn(o,n);return this.links.set(e,i.link),i}link(e){return this.
+    get("role-reported")==="slave"||void 0}}function wr(t){return K(t)?t.map(e=>Cd(Me(e))):[]}function dt(t){return(K(t)?t.map(Me):[]).map(n=>({...Cd(n),priority:Number(
+    n.get("slave-priority")??-1),linkUp:n.get("master-link-status")==="ok",master:(n.get("master-host")??"").replace("?","")}))}function jn(t){if(!K(t)||typeof t[0]!=
+    "string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function Me(t){let e=new Map;if(K(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function Cd(t){return{id:t.get("runid")??"",host:t.
+    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}var Ep={};function g(t,e=Ep,n=""){return{name:t,fields:e,text:n}}function Ap({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
+    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function W(t){return g("error",Ep,t)}var Ld="agent-restarts-sentinel",co=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r}=this.
+    context,s=this.isOwn(e),o={...br(this.context,s?r.local:e),onReady:s?()=>this.setDebug():void 0},i=new Fn(o,n);return this.links.set(e,i.link),i}link(e){return this.
     links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||(n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){
     let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SE\
-    NTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?[c,d]:[d],take:(u,p,[f])=>{let{master:m,configEpoch:y,failoverState:S,heardMs:b,downAfterMs:A,
-    monitorsReplica:v}=dt(u);if(m.host==="")return!1;let R=ee=>m.flags.includes(ee),P=l;if(l=R("failover_in_progress"),l&&!P)return"again";s.master=$n(f??null)?.host??
-    m.host,s.port=m.port;let X={master:i(s.master),monitored:l?i(m.host):void 0,epoch:y,subjectivelyDown:R("s_down"),objectivelyDown:R("o_down"),failoverInProgress:R(
-    "failover_in_progress"),elected:R("failover_in_progress")&&S!=="wait_start",met:m.id!=="",isForced:R("force_failover"),heardMs:b,monitorsReplica:v,downAfter:A,hasLinkedReplica:n.
-    view?.hasLinkedReplica},k=Zu(X,n.view);return n.view=X,n.viewAt=p,k?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!K(u))return!1;
-    let f=ct(u).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&
-    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(u,p)=>(n.claim={isHeld:_b(String(
-    u)),at:p},!0)},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{
-    sentinelDebug:o}=e;this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(W(`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.
-    message)}`))})}recordCpu(e){let n=z(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{
-    clock:s}=this.context,o=s.realNow(),i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.
-    cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.cpu!==void 0&&this.cpu.percent<js?"same":!0}};function _b(t){return $t(t).some(({field:e})=>e("name")===_d&&["agent",
-    "default"].includes(e("user")))}function Er({settings:t,sentinelPasswords:e,endpointOf:n,clock:r},s){let o=Zs(t,e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,
-    now:()=>r.now()}}var lo=class{constructor(e){this.context=e;this.servers=new so(e),this.sentinels=new co(e)}context;servers;sentinels;get localServer(){let e=this.servers.link(this.
+    NTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?[c,d]:[d],take:(u,p,[f])=>{let{master:m,configEpoch:y,failoverState:S,heardMs:w,downAfterMs:A,
+    monitorsReplica:b}=at(u);if(m.host==="")return!1;let E=re=>m.flags.includes(re),_=l;if(l=E("failover_in_progress"),l&&!_)return"again";s.master=jn(f??null)?.host??
+    m.host,s.port=m.port;let G={master:i(s.master),monitored:l?i(m.host):void 0,epoch:y,subjectivelyDown:E("s_down"),objectivelyDown:E("o_down"),failoverInProgress:E(
+    "failover_in_progress"),elected:E("failover_in_progress")&&S!=="wait_start",met:m.id!=="",isForced:E("force_failover"),heardMs:w,monitorsReplica:b,downAfter:A,hasLinkedReplica:n.
+    view?.hasLinkedReplica},k=sp(G,n.view);return n.view=G,n.viewAt=p,k?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!K(u))return!1;
+    let f=dt(u).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&
+    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(u,p)=>(n.claim={isHeld:Yb(String(
+    u)),at:p},!0)},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,passwords:r,log:s}=this.context,{sentinelDebug:o}=e;
+    this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(W(`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
+    let n=X(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),
+    i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*
+    100}),this.cpu!==void 0&&this.cpu.percent<Fs?"same":!0}};function Yb(t){return Wt(t).some(({field:e})=>e("name")===Ld&&["agent","default"].includes(e("user")))}
+    function br({settings:t,passwords:e,endpointOf:n,clock:r},s){let o=Zs(e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,now:()=>r.now()}}var lo=class{constructor(e){this.context=e;this.servers=new so(e),this.sentinels=new co(e)}context;servers;sentinels;get localServer(){let e=this.servers.link(this.
     context.plan.me);return e?.connectedSince===void 0?void 0:e}async askSentinel(e){let{plan:n,settings:r}=this.context;return await this.sentinels.link(n.nearest)?.
     replyTo(["SENTINEL",e,r.masterName])??null}toServer(e,n,r){return this.servers.connection(e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){
-    let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return oo(n,s,i?o:void 0)}confirmQuery(e){return Cb(this.context.plan,e)}sentinelQueries(e,n){
-    return this.sentinels.queries(e,n)}},Nb=100;function Cb({minReplicas:t},e){return{noReplyCommand:["PUBLISH",hp,"?"],commands:()=>[["WAIT",String(t),String(Nb)]],
-    take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function wp({plan:t,epochRecord:e,agents:n}){let{epoch:r=0,lineage:s,master:o=-1}=e?.term??{},i=n.get(o)?.report,a=t.whenEmpty!=="start"&&!(i?.isLeading&&i.term.
-    lineage===void 0);return{epoch:r,lineage:s,requiredLineage:a?s:void 0}}var Tf=require("node:path");function Ar(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
-    !t.mayHaveLostWrites?!Lb(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:bp(t.file,e.file)}function bp(t,e){let n=t.epoch===
-    e.epoch&&t.offset===e.offset;return Mr(t,e)>=0&&(n||!e.hasGap)}function Lb({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
-    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function Rp(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
-    t}function Ep(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&Ar(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
-    bp(r,o.file))}function uo(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:e.file?
-    t.file!==void 0&&Mr(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function Mr(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Db=3;function fo({term:t,position:e}){if(e.epoch===0)return[];let n=Op(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,Db)}function Ap({
-    term:t,position:e},n,r){let s=[e,...r].find(o=>o.wasMaster&&o.stream&&o.epoch===n-1);return t.isWritable&&t.epoch===s?.epoch&&Ar(e,s)?Mp(t):void 0}function mo(t,e){
-    let{term:n,position:r,neededOffset:s=1/0}=t;if(!Fb(n,e))return!1;if(e.epoch===n.epoch)return Ub(n,e);if((e.forcedIn??0)>n.epoch)return!1;let o=Op(r,r.maxEpoch),
-    i=e.ancestry?.find(({epoch:d})=>d===o.epoch),a=jb(t,o,e);return i?$b(t,i)?!1:a&&o.offset===void 0||i.isLive&&Number(i.offset)>=s?!0:!a&&Wb(t,i)?!1:Bb(i,o):a}function Fb(t,e){
-    let n=t.lineage!==void 0&&e.lineage!==void 0&&t.lineage!==e.lineage;return t.master!==void 0&&!n}function jb({term:t,position:e,isSealed:n},r,s){let o=!e.wasMaster||
-    n===!0,i=r.epoch===t.epoch;return o&&i&&t.epoch<s.epoch&&s.origin===Mp(t)}function $b({streamId:t},e){return!!t&&!!e.stream&&e.stream!==po(t)}function Wb({position:t,
+    let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return oo(n,s,i?o:void 0)}confirmQuery(e){return Xb(this.context.plan,e)}sentinelQueries(e,n){
+    return this.sentinels.queries(e,n)}},Kb=100;function Xb({minReplicas:t},e){return{noReplyCommand:["PUBLISH",wp,"?"],commands:()=>[["WAIT",String(t),String(Kb)]],
+    take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function Mp({plan:t,epochRecord:e,agents:n}){let{epoch:r=0,lineage:s,master:o=-1}=e?.term??{},i=n.get(o)?.report,a=t.whenEmpty!=="start"&&!(i?.isLeading&&i.term.
+    lineage===void 0);return{epoch:r,lineage:s,requiredLineage:a?s:void 0}}var Df=require("node:path");function Rr(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
+    !t.mayHaveLostWrites?!zb(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:xp(t.file,e.file)}function xp(t,e){let n=t.epoch===
+    e.epoch&&t.offset===e.offset;return Er(t,e)>=0&&(n||!e.hasGap)}function zb({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
+    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function Op(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
+    t}function kp(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&Rr(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
+    xp(r,o.file))}function uo(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:e.file?
+    t.file!==void 0&&Er(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function Er(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var Qb=3;function fo({term:t,position:e}){if(e.epoch===0)return[];let n=Tp(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,Qb)}function Pp({
+    term:t,position:e},n,r){let s=[e,...r].find(o=>o.wasMaster&&o.stream&&o.epoch===n-1);return t.isWritable&&t.epoch===s?.epoch&&Rr(e,s)?Ip(t):void 0}function mo(t,e){
+    let{term:n,position:r,neededOffset:s=1/0}=t;if(!Jb(n,e))return!1;if(e.epoch===n.epoch)return nR(n,e);if((e.forcedIn??0)>n.epoch)return!1;let o=Tp(r,r.maxEpoch),
+    i=e.ancestry?.find(({epoch:d})=>d===o.epoch),a=Zb(t,o,e);return i?eR(t,i)?!1:a&&o.offset===void 0||i.isLive&&Number(i.offset)>=s?!0:!a&&tR(t,i)?!1:rR(i,o):a}function Jb(t,e){
+    let n=t.lineage!==void 0&&e.lineage!==void 0&&t.lineage!==e.lineage;return t.master!==void 0&&!n}function Zb({term:t,position:e,isSealed:n},r,s){let o=!e.wasMaster||
+    n===!0,i=r.epoch===t.epoch;return o&&i&&t.epoch<s.epoch&&s.origin===Ip(t)}function eR({streamId:t},e){return!!t&&!!e.stream&&e.stream!==po(t)}function tR({position:t,
     seenOffset:e=0},n){let r=n.isLive===!0&&!n.isWhole;return!t.wasMaster&&r&&e>Number(n.offset)}function ho({ancestry:t=[]},e){return t.find(({stream:n})=>n===po(e))?.
-    offset??1/0}function Ub(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??t.id)}function Mp({origin:t,epoch:e,id:n,master:r}){return t??`${e}/${n??r}`}function Bb(t,e){
+    offset??1/0}function nR(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??t.id)}function Ip({origin:t,epoch:e,id:n,master:r}){return t??`${e}/${n??r}`}function rR(t,e){
     if(t.isWhole&&t.isLive)return!(e.isLive&&e.offset)||e.stream===t.stream;if(t.isLive&&e.isLive)return Number(t.offset)>=Number(e.offset);if(t.mark&&e.mark){let[[
     n,r],[s,o]]=[t.mark,e.mark];return n===s?t.isWhole===!0||r>=o:n>s}return t.stream&&e.stream&&t.stream!==e.stream?!1:t.isWhole===!0||(t.offset??-1)>=(e.offset??1/0)}
-    function Op(t,e){let{epoch:n,maxEpoch:r,stream:s,file:o,received:i,wasMaster:a,mayHaveLostWrites:d,repair:c,estimate:l}=t,u=a&&!d&&!c||void 0,p=o&&[o.offset,o.bytes];
+    function Tp(t,e){let{epoch:n,maxEpoch:r,stream:s,file:o,received:i,wasMaster:a,mayHaveLostWrites:d,repair:c,estimate:l}=t,u=a&&!d&&!c||void 0,p=o&&[o.offset,o.bytes];
     if(s){let f={epoch:n,offset:s.offset,stream:po(s.id),isLive:!0,isWhole:u};return o?.epoch===n?{...f,mark:p}:f}return i?{epoch:i.epoch,offset:i.offset,stream:po(
     i.id)}:o?{epoch:o.epoch,offset:o.offset+o.bytes,mark:p,...o.epoch===n&&{isWhole:u}}:l!==void 0&&!c?{epoch:r,offset:l}:{epoch:e,isWhole:u}}function po(t){return t.
     slice(0,8)}function Xe({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i,isSnapshot:a}=n,
     d=t.master===e&&!n.isOutdated,c=n.confirmsFromDisk&&t.master!==e&&!n.isUnreadable,l=n.isOutdated&&!c||!n.isSynced||o==="shortened",{epoch:u=1/0}=n.received??{},
     p=u<=r&&u>=(s?.epoch??0)&&!(d&&t.isWritable),f={maxEpoch:r,file:s,mayHaveLostWrites:l,repair:o,estimate:i,isSnapshot:a,...p&&{received:n.received}};return n.isUnreadable?
     {...f,epoch:0,isUnreadable:!0,mayHaveLostWrites:l||d}:d&&(o!=="shortened"||s?.epoch===t.epoch)?{...f,epoch:t.epoch,wasMaster:!0}:{...f,epoch:s?Math.min(s.epoch,
-    r):1}}function yo({replicationId:t,streamOffset:e}){return e===void 0?"":t}function tn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,
+    r):1}}function yo({replicationId:t,streamOffset:e}){return e===void 0?"":t}function rn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,
     maxEpoch:r.epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e||r.isWritable&&o<r.startOffset?
     void 0:i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===
     e)return{...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.
-    offset?i:a.position}function Nd(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function xp({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
-    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:Pn([t.membership,{proposed:n}])}}function Or({record:t,ballot:e}){return Sr(t.promised,e)}function Pp({
+    offset?i:a.position}var ze={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function $n(t){return 9e14+Math.floor(t)}function Ar(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function Dd(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function _p({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
+    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:On([t.membership,{proposed:n}])}}function Mr({record:t,ballot:e}){return Ar(t.promised,e)}function Np({
     ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
-    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function go(t,e){return e.filter(n=>n.position!==void 0&&Sr(
-    n.ballot,t))}function xr(t,e){if(!t.ballot.sizes.includes(t.size))return!1;let n=hr(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===
-    d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&Ep(t.position,s))return!0;let i=d=>r?d:Rp(d),a=e.filter(({position:d})=>Ar(
-    i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>be(a,d))}function nn({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
-    function kp(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!nn(t)||!uo(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
-    isWritable:l,coordinator:u}=i,p=o.term.lineage??Dd(d)??u,f=a.isForced||Hb(t,a)?c:o.term.forcedIn,m={epoch:c,id:u,master:r,isWritable:l,startOffset:e.info.streamOffset??
-    0,lineage:p,forcedIn:f},y={term:o.term,position:e.position},S=go(i,d).map(({position:v})=>v),b=Ap(y,c,S),A=Ip(t,e,{...m,origin:b,ancestry:fo(y)});return A&&a.isForced?
-    {...A,membership:{settled:{size:s,epoch:c},proposed:[]}}:A}function Hb({ordinal:t,record:e,ballot:n,peers:r},{position:s}){let{master:o,isWritable:i}=e.term;if(n.
-    isWritable||!i||o===void 0)return!1;let a=r.some(d=>d.ordinal===o&&d.ballot.epoch===n.epoch);return s.epoch===0||o!==t&&!a}function rn({record:t,ballot:e,peers:n}){
+    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function go(t,e){return e.filter(n=>n.position!==void 0&&Ar(
+    n.ballot,t))}function xr(t,e){if(!t.ballot.sizes.includes(t.size))return!1;let n=fr(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===
+    d),s=e.map(({position:d})=>d),o=s.some(({repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&kp(t.position,s))return!0;let i=d=>r?d:Op(d),a=e.filter(({position:d})=>Rr(
+    i(t.position),i(d))).map(({ordinal:d})=>d);return n.every(d=>Re(a,d))}function sn({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}
+    function Cp(t,e,n){let{ordinal:r,size:s,record:o,ballot:i,choice:a,peers:d}=t;if(!a||!sn(t)||!uo(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,
+    isWritable:l,coordinator:u}=i,p=o.term.lineage??$d(d)??u,f=a.isForced||sR(t,a)?c:o.term.forcedIn,m={epoch:c,id:u,master:r,isWritable:l,startOffset:e.info.streamOffset??
+    0,lineage:p,forcedIn:f},y={term:o.term,position:e.position},S=go(i,d).map(({position:b})=>b),w=Pp(y,c,S),A=Lp(t,e,{...m,origin:w,ancestry:fo(y)});return A&&a.isForced?
+    {...A,membership:{settled:{size:s,epoch:c},proposed:[]}}:A}function sR({ordinal:t,record:e,ballot:n,peers:r},{position:s}){let{master:o,isWritable:i}=e.term;if(n.
+    isWritable||!i||o===void 0)return!1;let a=r.some(d=>d.ordinal===o&&d.ballot.epoch===n.epoch);return s.epoch===0||o!==t&&!a}function on({record:t,ballot:e,peers:n}){
     let r=({epoch:o,master:i})=>o===e.epoch&&i!==void 0;if(r(t.term))return t.term;let s=o=>o.term.master===o.ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(
-    o.term)&&!s(o))?.term}function Cd(t,e){let n=rn(t);return n&&n.master!==t.ordinal?Ip(t,e,n):void 0}function Ip(t,{run:e,info:n,position:r},s){if(!Or(t)||n.role!==
-    "replica")return;let o=Pn([t.record,...t.peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:yo(n);return{...t.record,term:s,membership:o,joinedWith:{
-    run:e,replicationId:i,position:r}}}function Tp({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.term;if(n.membership.settled?.epoch===s)return;let i=r.
-    filter(({term:d,hasCaughtUp:c})=>c&&d.epoch===s),a=o===t&&be([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:r.find(({membership:d})=>d.settled?.epoch===s)?.membership.
-    settled;return a&&{...n,membership:Pn([n.membership,{settled:a,proposed:[]}])}}function _p(t,e,n){let r=Math.max(e,...hr(Cp(n).map(({membership:o})=>o)));return Array.
-    from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function Np(t,e){let n=Cp(t),r=Math.max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=Nd(
-    {...qe,epoch:r},n),i=n.flatMap(({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{...qe,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,
-    lineage:Dd(n)},membership:Pn([{proposed:i},...n.map(({membership:a})=>a)])}}function bt({term:t},e){return e===void 0||t.lineage===void 0||t.lineage===e}function Ld({
-    term:t},e,n){let r=e.find(o=>o.isLeading&&!bt(o,t.lineage));if(!r)return!1;if(n==="empty"||r.size===2&&n!=="leading")return!0;let s=e.filter(o=>o.term.lineage===
-    r.term.lineage).map(({ordinal:o})=>o);return be(s,r.size)}function Cp(t){let e=Dd(t);return t.filter(n=>bt(n,e))}function Dd(t){let e=({term:r})=>t.filter(s=>s.
+    o.term)&&!s(o))?.term}function Fd(t,e){let n=on(t);return n&&n.master!==t.ordinal?Lp(t,e,n):void 0}function Lp(t,{run:e,info:n,position:r},s){if(!Mr(t)||n.role!==
+    "replica")return;let o=On([t.record,...t.peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:yo(n);return{...t.record,term:s,membership:o,joinedWith:{
+    run:e,replicationId:i,position:r}}}function Dp({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.term;if(n.membership.settled?.epoch===s)return;let i=r.
+    filter(({term:d,hasCaughtUp:c})=>c&&d.epoch===s),a=o===t&&Re([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:r.find(({membership:d})=>d.settled?.epoch===s)?.membership.
+    settled;return a&&{...n,membership:On([n.membership,{settled:a,proposed:[]}])}}function Fp(t,e,n){let r=Math.max(e,...fr($p(n).map(({membership:o})=>o)));return Array.
+    from({length:r},(o,i)=>i).filter(o=>o!==t&&!n.some(i=>i.ordinal===o))}function jp(t,e){let n=$p(t),r=Math.max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=Dd(
+    {...ze,epoch:r},n),i=n.flatMap(({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{...ze,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,
+    lineage:$d(n)},membership:On([{proposed:i},...n.map(({membership:a})=>a)])}}function vt({term:t},e){return e===void 0||t.lineage===void 0||t.lineage===e}function jd({
+    term:t},e,n){let r=e.find(o=>o.isLeading&&!vt(o,t.lineage));if(!r)return!1;if(n==="empty"||r.size===2&&n!=="leading")return!0;let s=e.filter(o=>o.term.lineage===
+    r.term.lineage).map(({ordinal:o})=>o);return Re(s,r.size)}function $p(t){let e=$d(t);return t.filter(n=>vt(n,e))}function $d(t){let e=({term:r})=>t.filter(s=>s.
     term.lineage===r.lineage).length,n=t.filter(({term:r})=>r.lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.
-    lineage}var Rt=1e3,So=Rt/2,Vb=2.5*Rt,sn="See the runbook 'Manual promotion'";function Q({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())bt(r,e?.term.lineage)&&
-    n.push(r);return n}function j({agents:t,epochRecord:e,now:n},r,s=Vb){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return bt(o.report,e?.term.lineage)?
-    o.report:void 0}function _(t){return[...t.agents.keys()].flatMap(e=>j(t,e)??[])}function D({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.
-    report.address}function Pr(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:Q(t).find(r=>r.address===e)?.ordinal}function pe(t){let e=t.at(-1);return t.length===
-    1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function M({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}function Et(t){
-    return t.override&&M(t)?t.override:void 0}var Fd=require("node:crypto"),vo=require("node:fs"),Wn=require("node:path"),Lp=require("node:stream/promises"),jd=require("node:zlib");async function Z(t,e){let n=`${t}.new`,r=await w.open(n,"w",tt);try{for await(let s of typeof e=="string"?[e]:e)await r.writeFile(s);await r.sync()}finally{await r.
-    close()}await w.rename(n,t),await ye((0,Wn.dirname)(t))}function Me(t){return`${JSON.stringify({...t,checksum:(0,jd.crc32)(JSON.stringify(t))})}
-    `}function Te(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===void 0||e===(0,jd.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function $d(t,e){
-    for(let n of Ud(t))await Z(n,Me(e))}function Wd(t){let e=Ud(t).filter(r=>w.existsSync(r)),n=e.map(r=>Te(he(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error(
-    "no copy is intact");return n}async function Dp(t){let e=Wd(t);return!e||Ud(t).every(n=>he(n)===Me(e))?!1:(await $d(t,e),!0)}function Ud(t){return[t,`${t}.copy`]}
-    async function Ce(t,e){e?await(await w.open(t,"a",tt)).close():await w.rm(t,{force:!0}),await ye((0,Wn.dirname)(t))}async function ye(t){await Ut(t).catch(e=>{if(e.
-    code!=="EINVAL"&&e.code!=="EBADF")throw e})}async function Wt(t,e){let n=`${(0,Wn.dirname)(t)}/temp-${(0,Fd.randomUUID)()}.aof`;try{await w.mkdir(n,{mode:448}),
-    await e(n),await ye(n),await w.rm(t,{recursive:!0,force:!0}),await w.rename(n,t),await ye((0,Wn.dirname)(t))}finally{await w.rm(n,{recursive:!0,force:!0})}}function kr({
-    code:t}){return["ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"].includes(`${t}`)}async function Ir(t,e){await w.link(t,e).catch(async n=>{if(!kr(n))throw n;let r=`${(0,Wn.dirname)(
-    e)}/temp-${(0,Fd.randomUUID)()}.rdb`,s=(Math.floor((await w.stat(t)).mtimeMs)+.5)/1e3;try{await(0,Lp.pipeline)((0,vo.createReadStream)(t),(0,vo.createWriteStream)(
-    r,{mode:tt})),await w.utimes(r,s,s).catch(o=>{if(o.code!=="EPERM")throw o}),await Ut(r),await w.rename(r,e)}finally{await w.rm(r,{force:!0})}})}async function Ut(t){
-    let e=await w.open(t,"r");try{await e.sync()}finally{await e.close()}}var Mt=require("node:path");var on=require("node:path"),qb={incomplete:"redis.incomplete",outdated:"redis.outdated",skipped:"redis.skipped","had-data":"sentinel/had-data"};function Le(t,e){
-    return(0,on.join)(t,qb[e])}function an(t){return(0,on.join)(t,"redis.repaired")}function dn(t){return(0,on.join)(t,"redis.snapshots")}function Tr(t){return(0,on.join)(
-    t,"redis.restart")}function Bd(t){return(0,on.join)(t,"sentinel","addresses")}function wo(t){return(0,on.join)(t,"redis.pid")}var ln=require("node:path");var Fp={epoch:0,offset:0,bytes:1},_r={epoch:0,offset:0,bytes:0};function lt({data:t}){return t.there&&t.fault===void 0}function Gb({data:t}){return t.there?t.fault!==
-    void 0:t.isSetAside===!0}function ze(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=Gb(t);if(!lt(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
+    lineage}var wt=1e3,So=wt/2,oR=2.5*wt,an="See the runbook 'Manual promotion'";function z({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())vt(r,e?.term.lineage)&&
+    n.push(r);return n}function j({agents:t,epochRecord:e,now:n},r,s=oR){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return vt(o.report,e?.term.lineage)?
+    o.report:void 0}function T(t){return[...t.agents.keys()].flatMap(e=>j(t,e)??[])}function D({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.
+    report.address}function Or(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:z(t).find(r=>r.address===e)?.ordinal}function fe(t){let e=t.at(-1);return t.length===
+    1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function M({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}function bt(t){
+    return t.override&&M(t)?t.override:void 0}var Wd=require("node:crypto"),vo=require("node:fs"),Wn=require("node:path"),Wp=require("node:stream/promises"),Ud=require("node:zlib");async function J(t,e){let n=`${t}.new`,r=await v.open(n,"w",rt);try{for await(let s of typeof e=="string"?[e]:e)await r.writeFile(s);await r.sync()}finally{await r.
+    close()}await v.rename(n,t),await ge((0,Wn.dirname)(t))}function xe(t){return`${JSON.stringify({...t,checksum:(0,Ud.crc32)(JSON.stringify(t))})}
+    `}function Ce(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===(0,Ud.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function Bd(t,e){for(let n of Vd(
+    t))await J(n,xe(e))}function Hd(t){let e=Vd(t).filter(r=>v.existsSync(r)),n=e.map(r=>Ce(ye(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error("no copy i\
+    s intact");return n}async function Up(t){let e=Hd(t);return!e||Vd(t).every(n=>ye(n)===xe(e))?!1:(await Bd(t,e),!0)}function Vd(t){return[t,`${t}.copy`]}async function Oe(t,e){
+    e?await(await v.open(t,"a",rt)).close():await v.rm(t,{force:!0}),await ge((0,Wn.dirname)(t))}async function ge(t){await Bt(t).catch(e=>{if(e.code!=="EINVAL"&&e.
+    code!=="EBADF")throw e})}async function Ut(t,e){let n=`${(0,Wn.dirname)(t)}/temp-${(0,Wd.randomUUID)()}.aof`;try{await v.mkdir(n,{mode:448}),await e(n),await ge(
+    n),await v.rm(t,{recursive:!0,force:!0}),await v.rename(n,t),await ge((0,Wn.dirname)(t))}finally{await v.rm(n,{recursive:!0,force:!0})}}function kr({code:t}){return[
+    "ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"].includes(`${t}`)}async function Pr(t,e){await v.link(t,e).catch(async n=>{if(!kr(n))throw n;let r=`${(0,Wn.dirname)(
+    e)}/temp-${(0,Wd.randomUUID)()}.rdb`,s=(Math.floor((await v.stat(t)).mtimeMs)+.5)/1e3;try{await(0,Wp.pipeline)((0,vo.createReadStream)(t),(0,vo.createWriteStream)(
+    r,{mode:rt})),await v.utimes(r,s,s).catch(o=>{if(o.code!=="EPERM")throw o}),await Bt(r),await v.rename(r,e)}finally{await v.rm(r,{force:!0})}})}async function Bt(t){
+    let e=await v.open(t,"r");try{await e.sync()}finally{await e.close()}}var Et=require("node:path");var dn=require("node:path"),iR={incomplete:"redis.incomplete",outdated:"redis.outdated",skipped:"redis.skipped","had-data":"sentinel/had-data"};function Fe(t,e){
+    return(0,dn.join)(t,iR[e])}function cn(t){return(0,dn.join)(t,"redis.repaired")}function ln(t){return(0,dn.join)(t,"redis.snapshots")}function Ir(t){return(0,dn.join)(
+    t,"redis.restart")}function qd(t){return(0,dn.join)(t,"sentinel","addresses")}function wo(t){return(0,dn.join)(t,"redis.pid")}var pn=require("node:path");var x={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
+    stream:15,hashListpack:16,sortedSetListpack:17,listQuicklist2:18,stream2:19,setListpack:20,stream3:21,valkeyHashWithTtls:22,hashWithTtls:24,hashListpackWithTtls:25,
+    stream4:26,stream5:27},Bp=[x.stream5,x.stream4,x.stream3,x.stream2,x.stream],te={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
+    sizes:251,expiresMs:252,expires:253,database:254,end:255},Tr=9,je=8,_r=40,Un=class extends Error{};function Gd(){return[Buffer.from("REDIS0009"),Buffer.of(te.end),Buffer.alloc(je)]}var V=class extends Error{};var Nr=class extends Error{constructor(n,r){super(n);this.key=r}key},bo={fork:11,valkey:80},aR={redis:[{since:"8.8",rdbVersion:14,newestType:x.stream5,hasFieldTtls:!0},
+    {since:"8.6",rdbVersion:13,newestType:x.stream4,hasFieldTtls:!0},{since:"7.4",rdbVersion:12,newestType:x.hashListpackWithTtls,hasFieldTtls:!0},{since:"7.2",rdbVersion:11,
+    newestType:x.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:x.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:bo.valkey,newestType:x.stream3,
+    hasFieldTtls:!0},{since:"7.2",rdbVersion:bo.fork,newestType:x.stream3,hasFieldTtls:!1}]},dR={redis:"8.9",valkey:"9.2"},cR={rdbVersion:9,newestType:x.stream,hasFieldTtls:!1};
+    function Ro(t,e){return e===void 0?{name:`Redis ${t}`,family:"redis",version:t}:{name:`Valkey ${e}`,family:"valkey",version:e}}function lR(t){return aR[t.family].find(({since:e})=>Yd(t,e))??cR}function Eo(t){return Yd(t,dR[t.family])}function Hp(t){return lR(t).rdbVersion}function Yd(t,e){
+    let[n=0,r=0]=t.version.split(".").map(Number),[s=0,o=0]=e.split(".").map(Number);return n>s||n===s&&r>=o}function Vp(t,e){return t.family===e.family&&Yd(e,t.version)}var qp={epoch:0,offset:0,bytes:1},Cr={epoch:0,offset:0,bytes:0};function ct({data:t}){return t.there&&t.fault===void 0}function uR({data:t}){return t.there?t.fault!==
+    void 0:t.isSetAside===!0}function Qe(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=uR(t);if(!ct(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
     bytes:e.offset||void 0;return{file:o,received:t.data.received,estimate:o?void 0:i,isSnapshot:t.data.isSnapshot,isOutdated:n,isSynced:t.plan.syncsWrites,confirmsFromDisk:t.
-    plan.holdsReplies,repair:r,isUnreadable:s}}function bo({offset:t}){return t>1}function Qe(t){let e=E(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===
-    void 0&&e.hasStoppedAof===!0}function Ro(t){return`${t.server.run}/${E(t)?.fileWrites??0}`}var qd=require("node:fs"),Yp=require("node:fs/promises"),Cr=require("node:path"),Gd=require("node:timers/promises"),Kp=require("node:zlib");var Eo=Buffer.from(`*3\r
+    plan.holdsReplies,repair:r,isUnreadable:s}}function Ao({offset:t}){return t>1}function Je(t){let e=R(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===
+    void 0&&e.hasStoppedAof===!0}function Mo(t){return`${t.server.run}/${R(t)?.fileWrites??0}`}var zd=require("node:fs"),tf=require("node:fs/promises"),Dr=require("node:path"),Qd=require("node:timers/promises"),nf=require("node:zlib");var xo=Buffer.from(`*3\r
     $3\r
     SET\r
-    $${at.length}\r
-    ${at}\r
-    `),Yb=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Up=Buffer.from(`*2\r
+    $${it.length}\r
+    ${it}\r
+    `),pR=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Xp=Buffer.from(`*2\r
     $6\r
     SELECT\r
-    `),Mo=Buffer.from(`*1\r
+    `),ko=Buffer.from(`*1\r
     $5\r
     MULTI\r
-    `),Kb=Buffer.from(`*1\r
+    `),fR=Buffer.from(`*1\r
     $4\r
     EXEC\r
-    `),Xb=Buffer.from(`*2\r
+    `),mR=Buffer.from(`*2\r
     $7\r
     PFCOUNT\r
-    `),Oo=`*2\r
+    `),Po=`*2\r
     $3\r
     DEL\r
-    $${at.length}\r
-    ${at}\r
-    `.length,jp=Buffer.from("#TS:"),Nr=Buffer.from(`\r
-    `),[zb,Qb,$p,Jb]=[42,36,48,57],Wp=32,Zb=15,Hd=2**20,Vd=256,Bp=Buffer.concat([Up,Buffer.from(`$1\r
+    $${it.length}\r
+    ${it}\r
+    `.length,Gp=Buffer.from("#TS:"),Lr=Buffer.from(`\r
+    `),[hR,yR,Yp,gR]=[42,36,48,57],Kp=32,SR=15,Kd=2**20,Xd=256,zp=Buffer.concat([Xp,Buffer.from(`$1\r
     0\r
-    `),Mo]);function Hp(t){return[["MULTI"],["SET",at,qp(t)],["DEL",at],["EXEC"]]}function Vp(t){return["EVAL",`#!lua flags=allow-oom
-    redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])`,"1",at,qp(t)]}function qp({epoch:t,offset:e,id:n}){return n===void 0?`${t}/${e}`:`${t}/${e}/${n}`}
-    async function Ao(t,e,n){let{start:r}=e,s=Buffer.alloc(0);for await(let o of it(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(
-    -n.length),r+=i.length-s.length}}var Un=class{constructor(e,n){this.id=e;this.beforeMark=n}id;beforeMark;markedWritesEnd;writtenAt=0;markedAt=0;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="\
+    `),ko]);function Qp(t){return[["MULTI"],["SET",it,Zp(t)],["DEL",it],["EXEC"]]}function Jp(t){return["EVAL",`#!lua flags=allow-oom
+    redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])`,"1",it,Zp(t)]}function Zp({epoch:t,offset:e,id:n}){return n===void 0?`${t}/${e}`:`${t}/${e}/${n}`}
+    async function Oo(t,e,n){let{start:r}=e,s=Buffer.alloc(0);for await(let o of ot(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(
+    -n.length),r+=i.length-s.length}}var Bn=class{constructor(e,n){this.id=e;this.beforeMark=n}id;beforeMark;markedWritesEnd;writtenAt=0;markedAt=0;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="\
     write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){return{epoch:0,offset:0,...this.mark,bytes:this.bytes}}get isIdle(){return this.
-    mark!==void 0&&this.bytes<=Oo}get unmarkedSeconds(){return this.mark&&this.markedAt>0?this.writtenAt-this.markedAt:0}skip(e){this.bytes+=e,this.mark&&={...this.
-    mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await Ao(e,{start:n,end:r},Eo);for(;s!==void 0&&!this.markAt(await wt(e,s,Vd),0);)s=await Ao(e,{start:s+
-    1,end:r},Eo);return s}async scan(e,{start:n,end:r}){this.nextMark=this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=
-    !1,this.isInTransaction=n>0,this.isInvalid=!1;let s=await w.open(e,"r");try{let o=Buffer.alloc(Hd),i=n;for(;i<r&&!this.isInvalid;){let{bytesRead:a}=await s.read(
-    o,0,Math.min(Hd,r-i),i);if(a===0)break;i=this.scanChunk(o.subarray(0,a),i)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?i:void 0}}finally{
-    await s.close()}}scanChunk(e,n){let r=e.length<Hd?e.length:e.length-Vd,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,
-    s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===0;s&&this.startCommand(e,n,r);let o=s&&cn(e,n,jp);if(!o&&e[n]!==(s?zb:Qb))return this.stopAt(n);let i=n+
-    (o?jp.length:1),a=i,d=0;for(let c=e[a]??0;c>=$p&&c<=Jb;c=e[++a]??0)d=10*d+c-$p;return a===i||a-i>Zb||!cn(e,a,Nr)?this.stopAt(a):(a+=Nr.length,s?(o?(this.writtenAt=
-    d,this.commit(r+a)):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=!0,a+d))}endValue(e,n,r){return cn(e,n,Nr)?(this.isAfterValue=!1,--this.argumentsLeft===
-    0&&this.endCommand(r+n+Nr.length),n+Nr.length):this.stopAt(n)}stopAt(e){return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,
-    n);s?(this.nextMark=s,this.command="mark"):cn(e,n,Up)||eR(e,n,Xb)?this.command="local":cn(e,n,Mo)?this.command="multi":this.command=cn(e,n,Kb)?"exec":"write"}markAt(e,n){
-    if(!cn(e,n,Eo))return;let r=Yb.exec(e.toString("latin1",n+Eo.length,n+Vd));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){
+    mark!==void 0&&this.bytes<=Po}get unmarkedSeconds(){return this.mark&&this.markedAt>0?this.writtenAt-this.markedAt:0}skip(e){this.bytes+=e,this.mark&&={...this.
+    mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await Oo(e,{start:n,end:r},xo);for(;s!==void 0&&!this.markAt(await St(e,s,Xd),0);)s=await Oo(e,{start:s+
+    1,end:r},xo);return s}async scan(e,{start:n,end:r}){this.nextMark=this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=
+    !1,this.isInTransaction=n>0,this.isInvalid=!1;let s=await v.open(e,"r");try{let o=Buffer.alloc(Kd),i=n;for(;i<r&&!this.isInvalid;){let{bytesRead:a}=await s.read(
+    o,0,Math.min(Kd,r-i),i);if(a===0)break;i=this.scanChunk(o.subarray(0,a),i)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?i:void 0}}finally{
+    await s.close()}}scanChunk(e,n){let r=e.length<Kd?e.length:e.length-Xd,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,
+    s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===0;s&&this.startCommand(e,n,r);let o=s&&un(e,n,Gp);if(!o&&e[n]!==(s?hR:yR))return this.stopAt(n);let i=n+
+    (o?Gp.length:1),a=i,d=0;for(let c=e[a]??0;c>=Yp&&c<=gR;c=e[++a]??0)d=10*d+c-Yp;return a===i||a-i>SR||!un(e,a,Lr)?this.stopAt(a):(a+=Lr.length,s?(o?(this.writtenAt=
+    d,this.commit(r+a)):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=!0,a+d))}endValue(e,n,r){return un(e,n,Lr)?(this.isAfterValue=!1,--this.argumentsLeft===
+    0&&this.endCommand(r+n+Lr.length),n+Lr.length):this.stopAt(n)}stopAt(e){return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,
+    n);s?(this.nextMark=s,this.command="mark"):un(e,n,Xp)||vR(e,n,mR)?this.command="local":un(e,n,ko)?this.command="multi":this.command=un(e,n,fR)?"exec":"write"}markAt(e,n){
+    if(!un(e,n,xo))return;let r=pR.exec(e.toString("latin1",n+xo.length,n+Xd));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){
     let{command:n}=this;n==="mark"?this.nextBytes=0:n==="write"&&(this.nextBytes+=e-this.commandStart),(n==="multi"||n==="exec")&&(this.isInTransaction=n==="multi"),
     this.commit(e)}endOfWritesBefore({epoch:e,offset:n}){let{mark:r,markedWritesEnd:s=0}=this;return r?.epoch!==e?this.isIdle?0:n:this.isIdle?s:Math.max(n,Math.max(
     s,r.offset)+this.bytes)}commit(e){this.isInTransaction||(this.nextMark&&this.nextMark!==this.mark&&(this.beforeMark?.(this.position),this.markedWritesEnd=this.endOfWritesBefore(
-    this.nextMark),this.markedAt=this.writtenAt),this.mark=this.nextMark,this.bytes=this.nextBytes,this.end=e)}};function cn(t,e,n){for(let r=0;r<n.length;r++)if(t[e+
-    r]!==n[r])return!1;return!0}function eR(t,e,n){for(let r=0;r<n.length;r++)if(((t[e+r]??0)|Wp)!==((n[r]??0)|Wp))return!1;return!0}var tR=Buffer.from(`\r
-    $`);async function Xp(t,e,n){let r=zp(t),s=new Un(n),o=[],i;for(let f of e){let m=await nR(s,t,f,r[f]),y=m.end>0?o.find(Gp):void 0;y&&(i??=`${y.name} is truncat\
+    this.nextMark),this.markedAt=this.writtenAt),this.mark=this.nextMark,this.bytes=this.nextBytes,this.end=e)}};function un(t,e,n){for(let r=0;r<n.length;r++)if(t[e+
+    r]!==n[r])return!1;return!0}function vR(t,e,n){for(let r=0;r<n.length;r++)if(((t[e+r]??0)|Kp)!==((n[r]??0)|Kp))return!1;return!0}var wR=Buffer.from(`\r
+    $`);async function rf(t,e,n){let r=sf(t),s=new Bn(n),o=[],i;for(let f of e){let m=await bR(s,t,f,r[f]),y=m.end>0?o.find(ef):void 0;y&&(i??=`${y.name} is truncat\
     ed, although ${f} has later writes`),m.hasGap&&(i??=`${f} is corrupt after byte ${m.readable[0]?.end} of ${m.size}`),m.isAltered&&(i??=`${f} does not match its \
-    checksum`),o.push(m)}let d=o.some(({lostBytes:f})=>f>0)?"shortened":o.some(Gp)?"torn":void 0,{position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p}=s;return{
-    files:o,position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p,fault:i,repair:d}}function Gp({end:t,size:e,lostBytes:n}){return t<e||n>0}async function nR(t,e,n,r={
-    size:0,crc:0}){let s=(0,Cr.join)(e,n),{size:o}=await w.stat(s),i=await no(s),a=[],d=!1,c=0,l=i;for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=
-    y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});let S={start:y.invalidAt??i,end:i};m===void 0&&await Ao(s,S,tR)===
-    void 0?l=S.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Qp(s,{start:0,end:r.size})===r.crc,p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,
-    readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var Lr="checksums.json",rR=100,sR=6e4,oR=1e3;function zp(t){return Te(N((0,Cr.join)(t,Lr)))??{}}async function Qp(t,e,n=0){
-    let r=n;for await(let s of it(t,e))r=(0,Kp.crc32)(s,r);return r}async function Jp(t,e){let n=zp(t);for(;!e.aborted;){let r=aR(t,e);n=await iR(t,n).catch(()=>n),
-    await Promise.all([r,(0,Gd.setTimeout)(rR,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function iR(t,e){let n={},r=!1;for(let o of(await eo(t))?.increments??
-    []){let i=(0,Cr.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await w.stat(i);r||=d>a.size,n[o]=d>a.size?{size:d,crc:await Qp(i,{start:a.size,end:d},a.crc)}:a}if(!r)
-    return e;let s=await w.open((0,Cr.join)(t,Lr),qd.constants.O_WRONLY|qd.constants.O_CREAT,432);try{await s.writeFile(Me(n).padEnd((await s.stat()).size))}finally{
-    await s.close()}return n}async function aR(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,sR).unref();e.addEventListener("abort",r);let{signal:o}=n;
-    try{for await(let{filename:i}of(0,Yp.watch)(t,{signal:o,persistent:!1}))if(i!==Lr)break}catch{await(0,Gd.setTimeout)(oR,void 0,{signal:o,ref:!1}).catch(()=>{})}
-    clearTimeout(s),e.removeEventListener("abort",r)}var O={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
-    stream:15,hashListpack:16,sortedSetListpack:17,listQuicklist2:18,stream2:19,setListpack:20,stream3:21,valkeyHashWithTtls:22,hashWithTtls:24,hashListpackWithTtls:25,
-    stream4:26,stream5:27},Zp=[O.stream5,O.stream4,O.stream3,O.stream2,O.stream],se={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
-    sizes:251,expiresMs:252,expires:253,database:254,end:255},Dr=9,De=8,Fr=40,Bn=class extends Error{};function Yd(){return[Buffer.from("REDIS0009"),Buffer.of(se.end),Buffer.alloc(De)]}var V=class extends Error{};var jr=class extends Error{constructor(n,r){super(n);this.key=r}key},xo={fork:11,valkey:80},dR={redis:[{since:"8.8",rdbVersion:14,newestType:O.stream5,hasFieldTtls:!0},
-    {since:"8.6",rdbVersion:13,newestType:O.stream4,hasFieldTtls:!0},{since:"7.4",rdbVersion:12,newestType:O.hashListpackWithTtls,hasFieldTtls:!0},{since:"7.2",rdbVersion:11,
-    newestType:O.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:O.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:xo.valkey,newestType:O.stream3,
-    hasFieldTtls:!0},{since:"7.2",rdbVersion:xo.fork,newestType:O.stream3,hasFieldTtls:!1}]},cR={redis:"8.9",valkey:"10.0"},lR={rdbVersion:9,newestType:O.stream,hasFieldTtls:!1};
-    function Kd(t,e){return e===void 0?{name:`Redis ${t}`,family:"redis",version:t}:{name:`Valkey ${e}`,family:"valkey",version:e}}function uR(t){return dR[t.family].find(({since:e})=>tf(t,e))??lR}function ef(t){return tf(t,cR[t.family])?Number.POSITIVE_INFINITY:uR(t).rdbVersion}function tf(t,e){
-    let[n=0,r=0]=t.version.split(".").map(Number),[s=0,o=0]=e.split(".").map(Number);return n>s||n===s&&r>=o}var pR={[-1]:1,[-2]:2,[-3]:4},nf=-4,$r=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
+    checksum`),o.push(m)}let d=o.some(({lostBytes:f})=>f>0)?"shortened":o.some(ef)?"torn":void 0,{position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p}=s;return{
+    files:o,position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p,fault:i,repair:d}}function ef({end:t,size:e,lostBytes:n}){return t<e||n>0}async function bR(t,e,n,r={
+    size:0,crc:0}){let s=(0,Dr.join)(e,n),{size:o}=await v.stat(s),i=await no(s),a=[],d=!1,c=0,l=i;for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=
+    y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});let S={start:y.invalidAt??i,end:i};m===void 0&&await Oo(s,S,wR)===
+    void 0?l=S.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await of(s,{start:0,end:r.size})===r.crc,p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,
+    readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var Fr="checksums.json",RR=100,ER=6e4,AR=1e3;function sf(t){return Ce(N((0,Dr.join)(t,Fr)))??{}}async function of(t,e,n=0){
+    let r=n;for await(let s of ot(t,e))r=(0,nf.crc32)(s,r);return r}async function af(t,e){let n=sf(t);for(;!e.aborted;){let r=xR(t,e);n=await MR(t,n).catch(()=>n),
+    await Promise.all([r,(0,Qd.setTimeout)(RR,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function MR(t,e){let n={},r=!1;for(let o of(await eo(t))?.increments??
+    []){let i=(0,Dr.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await v.stat(i);r||=d>a.size,n[o]=d>a.size?{size:d,crc:await of(i,{start:a.size,end:d},a.crc)}:a}if(!r)
+    return e;let s=await v.open((0,Dr.join)(t,Fr),zd.constants.O_WRONLY|zd.constants.O_CREAT,432);try{await s.writeFile(xe(n).padEnd((await s.stat()).size))}finally{
+    await s.close()}return n}async function xR(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,ER).unref();e.addEventListener("abort",r);let{signal:o}=n;
+    try{for await(let{filename:i}of(0,tf.watch)(t,{signal:o,persistent:!1}))if(i!==Fr)break}catch{await(0,Qd.setTimeout)(AR,void 0,{signal:o,ref:!1}).catch(()=>{})}
+    clearTimeout(s),e.removeEventListener("abort",r)}var OR={[-1]:1,[-2]:2,[-3]:4},df=-4,jr=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
     this.at,r=this.end-n;if(r>0&&this.end+e.length<=this.bytes.length){this.end+=e.copy(this.bytes,this.end);return}if(r===0)this.bytes=e;else{let s=Buffer.allocUnsafeSlow(
     Math.max(r+e.length,2*r));this.bytes.copy(s,0,n,this.end),e.copy(s,r),this.bytes=s}this.end=r+e.length,this.discarded+=n,this.at-=n,this.kept!==void 0&&(this.kept=
     0)}keep(){this.kept=this.at}cut(){let e=this.kept??this.at;return this.kept=void 0,this.bytes.subarray(e,this.at)}rewind(){this.at=this.kept??this.at,this.kept=
@@ -444,501 +425,525 @@ data:
     this.at)}*time(){return Number((yield*this.take(8)).readBigInt64LE())}*length(){let e=this.byteNow()??(yield*this.byte());if(e<64)return e;if(e<128)return(e&63)<<
     8|(this.byteNow()??(yield*this.byte()));if(e===128)return(yield*this.take(4)).readUInt32BE();if(e===129)return Number((yield*this.take(8)).readBigUInt64BE());if(e>=
     192)return-1-(e&63);throw new V(`invalid length prefix ${e}`)}*bigLength(){return(yield*this.peek())!==129?BigInt(yield*this.length()):(yield*this.take(9)).readBigUInt64BE(
-    1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==nf)return yield*this.skip(e>=0?e:rf(e));let n=yield*this.length();yield*this.
-    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===nf){let r=yield*this.length(),s=yield*this.length();return mR(
-    yield*this.take(r),s)}let n=rf(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function sf(t,e){let n=new $r;n.feed(t);let r=e(n).next();if(!r.
-    done)throw new V("a value is truncated");return r.value}function rf(t){let e=pR[t];if(e===void 0)throw new V(`unknown string encoding ${-1-t}`);return e}var fR=88;
-    function mR(t,e){if(e<0||e>fR*t.length)throw new V("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
+    1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==df)return yield*this.skip(e>=0?e:cf(e));let n=yield*this.length();yield*this.
+    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===df){let r=yield*this.length(),s=yield*this.length();return PR(
+    yield*this.take(r),s)}let n=cf(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function lf(t,e){let n=new jr;n.feed(t);let r=e(n).next();if(!r.
+    done)throw new V("a value is truncated");return r.value}function cf(t){let e=OR[t];if(e===void 0)throw new V(`unknown string encoding ${-1-t}`);return e}var kR=88;
+    function PR(t,e){if(e<0||e>kR*t.length)throw new V("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
     if(o<32){for(let d=o+1;d>0;d--)n[s++]=t[r++];continue}let i=o>>5;i===7&&(i+=t[r++]);let a=s-((o&31)<<8)-t[r++]-1;if(a<0)throw new V("a compressed string has an \
-    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new V("a compressed string has an invalid length");return n}var Y_=64*
-    1024;function Xd(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Dr))?.[1]);if(!(e>0))throw new V("the file is not an RDB file");return e}function*of(t,e){
-    for(Xd(yield*t.take(Dr));(yield*t.byte())===se.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var Wr=512;function zd(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=hR(t),[s,o,i]=["redi\
-    s-ver","valkey-ver","repl-offset"].map(d=>r.get(d)),a=o?`Valkey ${o}`:s&&`Redis ${s}`;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0,replicationId:r.
-    get("repl-id")}}function hR(t){let e=new Map;try{sf(t,n=>of(n,e))}catch(n){if(!(n instanceof V))throw n}return e}function af(t){let[,e,n]=/^(Redis|Valkey) server v=(\d+\.\d+\S*)/i.
-    exec(t)??[];if(!(!e||!n))return Kd(n,/^valkey/i.test(e)?n:void 0)}function df(t,e,n){if(yR(e,n))return;let r=e.writer??"another engine";return`${t} was written \
-    by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod an empty volume so that it syncs from the master`}function yR({
-    magic:t,version:e},n){return t==="REDIS"==(n.family==="redis")?e<=ef(n):t==="REDIS"&&e<=xo.fork}var ae="dump.rdb",gR=255,SR=9;async function le(t){let[e,n]=[(0,ln.join)(t,"redis",ce),(0,ln.join)(t,"redis",ae)],r=w.existsSync(n)?{format:"snapshot",path:n}:void 0;
-    return r&&w.existsSync(dn(t))?r:(w.existsSync(e)?await w.readdir(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function Fe({format:t,
-    path:e},n,r){if(t==="snapshot"){let{replicationId:d,offset:c=0}=zd(await wt(e,0,Wr))??{},l=d?{replicationId:d,offset:c}:void 0,u={...Fp,offset:c};return{base:e,
-    increments:[],position:u,snapshot:l,...await cf(e,n)}}let s=await vt(e),o=s.base&&(0,ln.join)(e,s.base),{files:i,...a}=await Xp(e,s.increments,r);return s.fault?
-    {base:o,increments:i,...a,repair:"shortened",fault:s.fault}:{base:o,increments:i,...a,...o&&await cf(o,n)}}async function cf(t,e){let n=(0,ln.basename)(t),{size:r}=await w.
-    stat(t);if(r===0)return{fault:`${n} is empty`};let s=zd(await wt(t,0,Wr));if(!s)return n.endsWith(".aof")?{}:{fault:`${n} is not an RDB file`};let o=af(e),i=o&&
-    df(n,s,o);if(i)return{fault:i,foreign:!0};let[a]=await wt(t,Math.max(0,r-SR),1);return a===gR?{}:{fault:`${n} is truncated`}}async function je({format:t,path:e}){
-    let n=t==="snapshot"?[""]:(await w.readdir(e)).filter(s=>s.startsWith("appendonly.")),r=[];for(let s of n.sort()){let o=await w.stat((0,ln.join)(e,s)).catch(i=>{
-    if(i.code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}var lf=require("node:crypto"),ue=require("node:path");var Qd=/^(replaced|covered|uncompared)-|\.(damaged|incomplete|torn)$/,Po="note.json";async function uf(t,e){let n=(0,ue.join)(t,"redis");await Ir((0,ue.join)(n,
-    ae),(0,ue.join)(n,e)),await ye(n)}async function Hn(t,e,n){let r=n??await le(t);if(!r)return;let s=(0,ue.join)(t,"redis");for(let i of await w.readdir(s))if(/^replaced-[^.]*$/.
-    test(i)&&await je(Vn((0,ue.join)(s,i)))===await je(r)){await ye(s);return}let o=ko(i=>(0,ue.join)(s,e+i));for(let i of await pf(r))await Ut(i);return await Jd(r,
-    o,!0),o}async function Jd(t,e,n,r){let s=r??await un(t);await Wt(e,async o=>{for(let i of await pf(t))await(n?Ir:w.link)(i,(0,ue.join)(o,(0,ue.basename)(i)));if(await un(
-    t)!==s)throw new Error("the server is rewriting its files")}).catch(o=>{if(n||!kr(o))throw o})}async function un(t){return t?.format!=="snapshot"?t&&he((0,ue.join)(
-    t.path,Se)):`${(await w.stat(t.path)).size} ${(await wt(t.path,0,Wr)).toString("latin1")}`}async function pf({format:t,path:e}){if(t==="snapshot")return[e];let{
-    base:n,increments:r}=await vt(e);return[Se,n??[],r].flat().map(s=>(0,ue.join)(e,s))}async function ff(t,e){let n=(0,ue.join)(t,"redis",e);if((0,ue.basename)(e)!==
-    e||!Qd.test(e)||!w.existsSync(n))throw new Error(`There is no kept copy named '${e}'.`);if(e.endsWith(".torn"))throw new Error(`${e} is only the torn end of a f\
-    ile, so it cannot be restored.`);return(await w.stat(n)).isDirectory()?Vn(n):{format:"snapshot",path:n}}function Vn(t){let e=(0,ue.join)(t,ae);return w.existsSync(
-    e)?{format:"snapshot",path:e}:{format:"append-only",path:t}}async function Ur(t,e,n){let r=(0,ue.join)(t,"redis"),s=ko(o=>(0,ue.join)(r,n+o));return await w.rename(
-    (0,ue.join)(r,e),s),await ye(r),s}async function At(t,e){await w.rm(await Ur(t,e,`temp-${(0,lf.randomUUID)()}.aof`),{recursive:!0,force:!0})}function ko(t){let e=t(
-    "");for(let n=2;w.existsSync(e);n++)e=t(`-${n}`);return e}var Zd=require("node:fs"),pn=require("node:path");var Io="redis.received",vR=512;function Br(t){return Te(he((0,pn.join)(t,Io)))}async function mf(t,e,n){let r=await w.open((0,pn.join)(t,Io),Zd.constants.O_WRONLY|
-    Zd.constants.O_CREAT,432);try{await r.writeFile(Me(e).padEnd(vR)),n&&await r.sync()}finally{await r.close()}n&&await ye(t)}async function To(t){w.existsSync((0,pn.join)(
-    t,Io))&&await Ce((0,pn.join)(t,Io),!1)}async function _o(t,e){let n=Br(t);if(!n||!e.base||e.increments.length===0)return;let{base:r,size:s,...o}=n;if((0,pn.basename)(
-    e.base)!==r)return o;let i=e.increments.reduce((a,{end:d})=>a+d,(await w.stat(e.base)).size);return{...o,offset:o.offset+i-s}}var ne=require("node:path");var hf=require("node:fs/promises"),Hr=require("node:path");async function yf(t){await Ef(t,{files:await ec(t)})}async function gf(t){let e=(0,Hr.join)(t,"redis");await w.rm((0,Hr.join)(e,ae),{force:!0});let{bavail:n,bsize:r}=await(0,hf.statfs)(
-    e);return n*r}function Sf(t,e){return Ef(t,{reason:e})}async function vf(t){w.existsSync(Tr(t))&&await Ce(Tr(t),!1)}async function wf(t,e){let{files:n,reason:r}=Rf(
-    t);if(!n)return{whyNoSnapshot:r};if(n!==await ec(t).catch(()=>""))return{whyNoSnapshot:"the data files have changed since the server stopped"};let{fault:s,snapshot:o}=await Fe(
-    tc(t),e);return s===void 0?{snapshot:o}:{whyNoSnapshot:"this engine cannot read the snapshot"}}async function bf(t,e){let{files:n}=Rf(t),r=tc(t);if(!(!n||!w.existsSync(
-    r.path))&&!(!e&&n===await ec(t).catch(()=>"")))return Hn(t,"replaced-last-snapshot",r)}function Rf(t){return Te(N(Tr(t)))??{}}function Ef(t,e){return Z(Tr(t),Me(
-    e))}async function ec(t){let e=await je({format:"append-only",path:(0,Hr.join)(t,"redis",ce)});return`${await je(tc(t))} ${e}`}function tc(t){return{format:"sna\
-    pshot",path:(0,Hr.join)(t,"redis",ae)}}var wR=65536,bR=/^temp-.*\.(rdb|aof|manifest)$/,RR=8*2**20,No=`${ce}.salvaged`,Af=`${ae}.superseded`,fn="appendonly.aof.1.base.rdb",mn="appendonly.aof.1.incr.ao\
-    f",qn=class{constructor(e,n,r=!1,s=()=>{}){this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,ne.join)(e,"redis"),this.aofDir=(0,ne.join)(
-    this.dir,ce)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await nc(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{
+    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new V("a compressed string has an invalid length");return n}var hN=64*
+    1024;function Jd(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Tr))?.[1]);if(!(e>0))throw new V("the file is not an RDB file");return e}function*uf(t,e){
+    for(Jd(yield*t.take(Tr));(yield*t.byte())===te.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var $r=512;function Zd(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=IR(t),[s,o,i]=["redi\
+    s-ver","valkey-ver","repl-offset"].map(d=>r.get(d)),a=o||s?Ro(s??"",o):void 0;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0,replicationId:r.
+    get("repl-id")}}function IR(t){let e=new Map;try{lf(t,n=>uf(n,e))}catch(n){if(!(n instanceof V))throw n}return e}function pf(t){let[,e,n]=/^(Redis|Valkey) server v=(\d+\.\d+\S*)/i.
+    exec(t)??[];if(!(!e||!n))return Ro(n,/^valkey/i.test(e)?n:void 0)}function ff(t,e,n,r=!1){if(TR(e,n,r))return;let s=e.writer?.name??"another engine";return`${t}\
+     was written by ${s} (format ${e.version}), which ${n.name} cannot read. Go back to ${s} or newer`}function TR({magic:t,version:e,writer:n},r,s){return n&&Vp(n,
+    r)?!0:t==="REDIS"==(r.family==="redis")?e<=Hp(r)||Eo(r)&&!s:t==="REDIS"&&e<=bo.fork}var ie="dump.rdb",_R=255,NR=9;async function ue(t){let[e,n]=[(0,pn.join)(t,"redis",le),(0,pn.join)(t,"redis",ie)],r=v.existsSync(n)?{format:"snapshot",path:n}:void 0;
+    return r&&v.existsSync(ln(t))?r:(v.existsSync(e)?await v.readdir(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function $e({format:t,
+    path:e},n,r,s=!1){if(t==="snapshot"){let{replicationId:c,offset:l=0}=Zd(await St(e,0,$r))??{},u=c?{replicationId:c,offset:l}:void 0,p={...qp,offset:l};return{base:e,
+    increments:[],position:p,snapshot:u,...await mf(e,n,s)}}let o=await gt(e),i=o.base&&(0,pn.join)(e,o.base),{files:a,...d}=await rf(e,o.increments,r);return o.fault?
+    {base:i,increments:a,...d,repair:"shortened",fault:o.fault}:{base:i,increments:a,...d,...i&&await mf(i,n,s)}}async function mf(t,e,n){let r=(0,pn.basename)(t),{
+    size:s}=await v.stat(t);if(s===0)return{fault:`${r} is empty`};let o=Zd(await St(t,0,$r)),i=pf(e),a=o&&i&&ff(r,o,i,n);if(a)return{fault:a,foreign:!0};if(i&&Eo(i))
+    return{};if(!o)return r.endsWith(".aof")?{}:{fault:`${r} is not an RDB file`};let[d]=await St(t,Math.max(0,s-NR),1);return d===_R?{}:{fault:`${r} is truncated`}}
+    async function We({format:t,path:e}){let n=t==="snapshot"?[""]:(await v.readdir(e)).filter(s=>s.startsWith("appendonly.")),r=[];for(let s of n.sort()){let o=await v.
+    stat((0,pn.join)(e,s)).catch(i=>{if(i.code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}var hf=require("node:crypto"),pe=require("node:path");var ec=/^(replaced|covered|uncompared)-|\.(damaged|incomplete|torn)$/,Io="note.json";async function yf(t,e){let n=(0,pe.join)(t,"redis");await Pr((0,pe.join)(n,
+    ie),(0,pe.join)(n,e)),await ge(n)}async function Hn(t,e,n){let r=n??await ue(t);if(!r)return;let s=(0,pe.join)(t,"redis");for(let i of await v.readdir(s))if(/^replaced-[^.]*$/.
+    test(i)&&await We(Vn((0,pe.join)(s,i)))===await We(r)){await ge(s);return}let o=To(i=>(0,pe.join)(s,e+i));for(let i of await gf(r))await Bt(i);return await tc(r,
+    o,!0),o}async function tc(t,e,n,r){let s=r??await fn(t);await Ut(e,async o=>{for(let i of await gf(t))await(n?Pr:v.link)(i,(0,pe.join)(o,(0,pe.basename)(i)));if(await fn(
+    t)!==s)throw new Error("the server is rewriting its files")}).catch(o=>{if(n||!kr(o))throw o})}async function fn(t){return t?.format!=="snapshot"?t&&ye((0,pe.join)(
+    t.path,ve)):`${(await v.stat(t.path)).size} ${(await St(t.path,0,$r)).toString("latin1")}`}async function gf({format:t,path:e}){if(t==="snapshot")return[e];let{
+    base:n,increments:r}=await gt(e);return[ve,n??[],r].flat().map(s=>(0,pe.join)(e,s))}async function Sf(t,e){let n=(0,pe.join)(t,"redis",e);if((0,pe.basename)(e)!==
+    e||!ec.test(e)||!v.existsSync(n))throw new Error(`There is no kept copy named '${e}'.`);if(e.endsWith(".torn"))throw new Error(`${e} is only the torn end of a f\
+    ile, so it cannot be restored.`);return(await v.stat(n)).isDirectory()?Vn(n):{format:"snapshot",path:n}}function Vn(t){let e=(0,pe.join)(t,ie);return v.existsSync(
+    e)?{format:"snapshot",path:e}:{format:"append-only",path:t}}async function Wr(t,e,n){let r=(0,pe.join)(t,"redis"),s=To(o=>(0,pe.join)(r,n+o));return await v.rename(
+    (0,pe.join)(r,e),s),await ge(r),s}async function Rt(t,e){await v.rm(await Wr(t,e,`temp-${(0,hf.randomUUID)()}.aof`),{recursive:!0,force:!0})}function To(t){let e=t(
+    "");for(let n=2;v.existsSync(e);n++)e=t(`-${n}`);return e}var nc=require("node:fs"),mn=require("node:path");var _o="redis.received",CR=512;function Ur(t){return Ce(ye((0,mn.join)(t,_o)))}async function vf(t,e,n){let r=await v.open((0,mn.join)(t,_o),nc.constants.O_WRONLY|
+    nc.constants.O_CREAT,432);try{await r.writeFile(xe(e).padEnd(CR)),n&&await r.sync()}finally{await r.close()}n&&await ge(t)}async function No(t){v.existsSync((0,mn.join)(
+    t,_o))&&await Oe((0,mn.join)(t,_o),!1)}async function Co(t,e){let n=Ur(t);if(!n||!e.base||e.increments.length===0)return;let{base:r,size:s,...o}=n;if((0,mn.basename)(
+    e.base)!==r)return o;let i=e.increments.reduce((a,{end:d})=>a+d,(await v.stat(e.base)).size);return{...o,offset:o.offset+i-s}}var ee=require("node:path");var wf=require("node:fs/promises"),Br=require("node:path");async function bf(t){await kf(t,{files:await rc(t)})}async function Rf(t){let e=(0,Br.join)(t,"redis");await v.rm((0,Br.join)(e,ie),{force:!0});let{bavail:n,bsize:r}=await(0,wf.statfs)(
+    e);return n*r}function Ef(t,e){return kf(t,{reason:e})}async function Af(t){v.existsSync(Ir(t))&&await Oe(Ir(t),!1)}async function Mf(t,e){let{files:n,reason:r}=Of(
+    t);if(!n)return{whyNoSnapshot:r};if(n!==await rc(t).catch(()=>""))return{whyNoSnapshot:"the data files have changed since the server stopped"};let{fault:s,snapshot:o}=await $e(
+    sc(t),e);return s===void 0?{snapshot:o}:{whyNoSnapshot:"this engine cannot read the snapshot"}}async function xf(t,e){let{files:n}=Of(t),r=sc(t);if(!(!n||!v.existsSync(
+    r.path))&&!(!e&&n===await rc(t).catch(()=>"")))return Hn(t,"replaced-last-snapshot",r)}function Of(t){return Ce(N(Ir(t)))??{}}function kf(t,e){return J(Ir(t),xe(
+    e))}async function rc(t){let e=await We({format:"append-only",path:(0,Br.join)(t,"redis",le)});return`${await We(sc(t))} ${e}`}function sc(t){return{format:"sna\
+    pshot",path:(0,Br.join)(t,"redis",ie)}}var LR=65536,DR=/^temp-.*\.(rdb|aof|manifest)$/,FR=8*2**20,Lo=`${le}.salvaged`,Pf=`${ie}.superseded`,hn="appendonly.aof.1.base.rdb",yn="appendonly.aof.1.incr.ao\
+    f",qn=class{constructor(e,n,r=!1,s=()=>{}){this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,ee.join)(e,"redis"),this.aofDir=(0,ee.join)(
+    this.dir,le)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await oc(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{
     checked:s,...o}=await this.check(e,n,r),{fault:i,repair:a}=o.data;if(this.inspected=o.fingerprint,s&&a&&!i&&await this.removeTornTails(s,a),!s||this.snapshots||
-    s.base===(0,ne.join)(this.dir,ae))return o;let d=await bf(this.dataDir,i!==void 0&&!o.data.foreign);d&&this.log(g("files-kept",{folder:d}));let c=s.base&&!i?(await w.
-    stat(s.base)).size:0,l=s.increments.reduce((u,{size:p})=>u+p,c)>=RR||void 0;return{...o,data:{...o.data,isLarge:l,...await wf(this.dataDir,e)}}}async read(e,n,r){
-    let s=(0,ne.join)(this.aofDir,Se);for(;;){let o=he(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),he(s)===o)return i}}async prepareStart(e,n,r=!1){if(!this.
-    persistent)return[];await vf(this.dataDir);let s=(0,ne.join)(this.dir,No),o=w.existsSync(s),i=await le(this.dataDir);i?.format!=="append-only"&&await w.rm(this.
-    aofDir,{recursive:!0,force:!0});let a=i&&e.fault!==void 0&&await je(i)===this.inspected,d=e.there&&e.fault===void 0;i&&(o||a)?await this.setAside(i,e.there):i?.
-    format==="snapshot"&&(!this.snapshots||r)&&d&&await this.convertSnapshot(i.path),o&&(await w.rename(s,this.aofDir),await ye(this.dir),this.log(g("data-salvaged",
-    {files:this.aofDir})));let c=!this.snapshots||w.existsSync(this.aofDir),l=dn(this.dataDir);w.existsSync(l)===c&&await Ce(l,!c);let u=(0,ne.join)(this.dir,ae);return n&&
-    !o?((n==="nothing"||!e.snapshot)&&await w.rm(u,{force:!0}),["appendonly no"]):this.isConverting?(w.existsSync(u)&&await w.rename(u,(0,ne.join)(this.dir,Af)),["a\
-    ppendonly yes"]):[]}get isConverting(){return this.snapshots&&!w.existsSync(dn(this.dataDir))&&w.existsSync(this.aofDir)}get hasSnapshot(){return w.existsSync((0,ne.join)(
-    this.dir,ae))}async finishConversion(){await ye(this.dir),await Ce(dn(this.dataDir),!0);for(let e of[ce,Af])await w.rm((0,ne.join)(this.dir,e),{recursive:!0,force:!0});
-    this.log(g("data-converted",{from:ce,to:ae}))}damagedSource(){return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,ne.join)(this.
-    dir,`${ae}.damaged`)}].find(({path:n})=>w.existsSync(n))}async restoreSetAside(){let e=this.damagedSource();if(!e||!w.existsSync(Le(this.dataDir,"incomplete")))
-    return;let n=e.path.replace(/\.damaged$/,"");return await w.rm(this.aofDir,{recursive:!0,force:!0}),await w.rename(e.path,n),await ye(this.dir),n}async check(e,n,r){
-    let s=w.existsSync(Le(this.dataDir,"incomplete")),o=this.persistent?await le(this.dataDir):void 0;if(!o)return{data:{there:!1,position:_r,...await this.checkSetAside(
-    r)},fingerprint:""};let i=await je(o),a=await Fe(o,e,r),d=n&&(n.fingerprint??i)===i,c=`the data files could not be loaded (exit status ${n?.status}; see the log\
-     of the redis container)`,{foreign:l,fault:u=d?c:void 0}=a,p=o.format==="append-only"?he(Le(this.dataDir,"outdated")):void 0,f=Dn(a.base&&(0,ne.basename)(a.base))>
-    Dn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,S=y?a.position:_r,b=this.repairOf(o,a),A=o.format==="snapshot"||void 0,v={there:y,position:S,isSnapshot:A,outdated:m,repair:b,
-    fault:u,foreign:l,...!y&&await this.checkSetAside(r)},R=y?await _o(this.dataDir,a):void 0;return{data:{...v,...R&&{received:R}},fingerprint:i,checked:a}}async checkSetAside(e){
-    let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await Fe(n,"",e)).position}:{}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.
-    snapshots&&!w.existsSync(dn(this.dataDir)))return"shortened";let r=he(an(this.dataDir));return r===void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){
-    await Z(an(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&i===0)continue;let a=(0,ne.join)(this.aofDir,r),d=o<s?(0,ne.join)(this.dir,`${r}\
-    .${o}-${s}.torn`):void 0;d&&await Z(d,it(a,{start:o,end:s})),await Ce((0,ne.join)(this.aofDir,Lr),!1);let c=await w.open(a,"r+");try{await c.truncate(o),await c.
+    s.base===(0,ee.join)(this.dir,ie))return o;let d=await xf(this.dataDir,i!==void 0&&!o.data.foreign);d&&this.log(g("files-kept",{folder:d}));let c=s.base&&!i?(await v.
+    stat(s.base)).size:0,l=s.increments.reduce((u,{size:p})=>u+p,c)>=FR||void 0;return{...o,data:{...o.data,isLarge:l,...await Mf(this.dataDir,e)}}}async read(e,n,r){
+    let s=(0,ee.join)(this.aofDir,ve);for(;;){let o=ye(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),ye(s)===o)return i}}async prepareStart(e,n,r=!1){if(!this.
+    persistent)return[];await Af(this.dataDir);let s=(0,ee.join)(this.dir,Lo),o=v.existsSync(s),i=await ue(this.dataDir);i?.format!=="append-only"&&await v.rm(this.
+    aofDir,{recursive:!0,force:!0});let a=i&&e.fault!==void 0&&await We(i)===this.inspected,d=e.there&&e.fault===void 0;i&&(o||a)?await this.setAside(i,e.there):i?.
+    format==="snapshot"&&(!this.snapshots||r)&&d&&await this.convertSnapshot(i.path),o&&(await v.rename(s,this.aofDir),await ge(this.dir),this.log(g("data-salvaged",
+    {files:this.aofDir})));let c=!this.snapshots||v.existsSync(this.aofDir),l=ln(this.dataDir);v.existsSync(l)===c&&await Oe(l,!c);let u=(0,ee.join)(this.dir,ie);return n&&
+    !o?((n==="nothing"||!e.snapshot)&&await v.rm(u,{force:!0}),["appendonly no"]):this.isConverting?(v.existsSync(u)&&await v.rename(u,(0,ee.join)(this.dir,Pf)),["a\
+    ppendonly yes"]):[]}get isConverting(){return this.snapshots&&!v.existsSync(ln(this.dataDir))&&v.existsSync(this.aofDir)}get hasSnapshot(){return v.existsSync((0,ee.join)(
+    this.dir,ie))}async finishConversion(){await ge(this.dir),await Oe(ln(this.dataDir),!0);for(let e of[le,Pf])await v.rm((0,ee.join)(this.dir,e),{recursive:!0,force:!0});
+    this.log(g("data-converted",{from:le,to:ie}))}damagedSource(){return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,ee.join)(this.
+    dir,`${ie}.damaged`)}].find(({path:n})=>v.existsSync(n))}async restoreSetAside(){let e=this.damagedSource();if(!e||!v.existsSync(Fe(this.dataDir,"incomplete")))
+    return;let n=e.path.replace(/\.damaged$/,"");return await v.rm(this.aofDir,{recursive:!0,force:!0}),await v.rename(e.path,n),await ge(this.dir),n}async check(e,n,r){
+    let s=v.existsSync(Fe(this.dataDir,"incomplete")),o=this.persistent?await ue(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Cr,...await this.checkSetAside(
+    r)},fingerprint:""};let i=await We(o),a=n&&(n.fingerprint??i)===i,d=await $e(o,e,r,a),c=`the data files could not be loaded (exit status ${n?.status}; see the l\
+    og of the redis container)`,{foreign:l,fault:u=a?c:void 0}=d,p=o.format==="append-only"?ye(Fe(this.dataDir,"outdated")):void 0,f=Ln(d.base&&(0,ee.basename)(d.base))>
+    Ln(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,S=y?d.position:Cr,w=this.repairOf(o,d),A=o.format==="snapshot"||void 0,b={there:y,position:S,isSnapshot:A,outdated:m,repair:w,
+    fault:u,foreign:l,...!y&&await this.checkSetAside(r)},E=y?await Co(this.dataDir,d):void 0;return{data:{...b,...E&&{received:E}},fingerprint:i,checked:d}}async checkSetAside(e){
+    let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await $e(n,"",e)).position}:{}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.
+    snapshots&&!v.existsSync(ln(this.dataDir)))return"shortened";let r=ye(cn(this.dataDir));return r===void 0?n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){
+    await J(cn(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&i===0)continue;let a=(0,ee.join)(this.aofDir,r),d=o<s?(0,ee.join)(this.dir,`${r}\
+    .${o}-${s}.torn`):void 0;d&&await J(d,ot(a,{start:o,end:s})),await Oe((0,ee.join)(this.aofDir,Fr),!1);let c=await v.open(a,"r+");try{await c.truncate(o),await c.
     sync()}finally{await c.close()}this.log(g("data-repaired",{files:r,removedBytes:s-o,keptIn:d,lostBytes:i}))}}async setAside({path:e},n){let r=n?"damaged":"incom\
-    plete";for(let s of[ce,ae]){let o=i=>(0,ne.join)(this.dir,`${s}${i}.${r}`);n?w.existsSync(o(""))&&await w.rename(o(""),ko(o)):await w.rm(o(""),{recursive:!0,force:!0})}
-    await w.rename(e,`${e}.${r}`),await w.rm(Le(this.dataDir,"outdated"),{force:!0}),this.log(g("data-moved-aside",{files:`${e}.${r}`,reason:"unreadable"}))}async convertSnapshot(e){
-    await Ce(Le(this.dataDir,"outdated"),!1),await Wt(this.aofDir,async n=>{await Ir(e,(0,ne.join)(n,fn)),await Z((0,ne.join)(n,mn),""),await Z((0,ne.join)(n,Se),Fn(
-    {base:fn,increments:[mn]}))}),await w.rm(e),this.log(g("data-converted",{from:ae,to:ce}))}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await w.
-    readdir(n).catch(()=>[])){let s=r===No||!this.persistent&&n===this.dir&&r===ae;if(!bR.test(r)&&!s)continue;let o=(0,ne.join)(n,r),{size:i}=await w.stat(o).catch(
-    ()=>({size:0}));await w.rm(o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function nc(t){
-    let e=(0,ne.join)(t,".room");try{await w.mkdir(t,{recursive:!0,mode:448});let n=await w.open(e,"w");await n.writeFile(Buffer.alloc(wR)).finally(()=>n.close())}catch(n){
+    plete";for(let s of[le,ie]){let o=i=>(0,ee.join)(this.dir,`${s}${i}.${r}`);n?v.existsSync(o(""))&&await v.rename(o(""),To(o)):await v.rm(o(""),{recursive:!0,force:!0})}
+    await v.rename(e,`${e}.${r}`),await v.rm(Fe(this.dataDir,"outdated"),{force:!0}),this.log(g("data-moved-aside",{files:`${e}.${r}`,reason:"unreadable"}))}async convertSnapshot(e){
+    await Oe(Fe(this.dataDir,"outdated"),!1),await Ut(this.aofDir,async n=>{await Pr(e,(0,ee.join)(n,hn)),await J((0,ee.join)(n,yn),""),await J((0,ee.join)(n,ve),Dn(
+    {base:hn,increments:[yn]}))}),await v.rm(e),this.log(g("data-converted",{from:ie,to:le}))}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await v.
+    readdir(n).catch(()=>[])){let s=r===Lo||!this.persistent&&n===this.dir&&r===ie;if(!DR.test(r)&&!s)continue;let o=(0,ee.join)(n,r),{size:i}=await v.stat(o).catch(
+    ()=>({size:0}));await v.rm(o,{recursive:!0,force:!0}),e.push(`${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function oc(t){
+    let e=(0,ee.join)(t,".room");try{await v.mkdir(t,{recursive:!0,mode:448});let n=await v.open(e,"w");await n.writeFile(Buffer.alloc(LR)).finally(()=>n.close())}catch(n){
     let{code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and\
-     not full`)}finally{await w.rm(e,{force:!0}).catch(()=>{})}}var Co=`${ce}.staged`;function Mf(t,e){return Wt((0,Mt.join)(t,"redis",Co),e)}function Vr(t){return w.existsSync((0,Mt.join)(t,"redis",Co))}async function Lo(t){
-    Vr(t)&&await At(t,Co)}async function Of(t,e,n){let r=(0,Mt.join)(t,"redis"),s=e.there&&e.fault===void 0?await le(t):void 0,o=s&&await Hn(t,`replaced-in-epoch-${n}`);
-    if(await Z(an(t),"shortened"),await To(t),s)for(let i of[s.format==="snapshot"?ce:ae,(0,Mt.basename)(s.path)])w.existsSync((0,Mt.join)(r,i))&&await At(t,i);return await w.
-    rename((0,Mt.join)(r,Co),(0,Mt.join)(r,No)),o}function Do({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
-    The ${e.keys===void 0?"data":ER(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function ER(t){return t===1?"1 key":`${t} keys`}function h(t,e,n=AR){return{memory:t,orders:[],needs:n,why:e}}var AR={};function qr(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
-    return`${Do({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
-    erver that has data."}function hn(t){let e=Et(t);return e?!e.isStaged||t.server.state==="waiting":t.promoteOrdered}function xf(t){if(M(t))return t.override?t.plan.
-    ordinal:_(t).find(({hasOverride:e})=>e)?.ordinal}function Pf(t,e){if(!hn(t))return!1;if(Et(t)?.loadsCopy)return!e.position?.stream;if(If(t,e)!==void 0)return!1;
-    if(t.override?.loadsCopy)return!0;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.position?.epoch!==0||!_(t).some(n)}function kf(t,e){let n=t.
-    promoteOrdered&&!e.isPreparing?If(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");let r=[g("order-refused",{order:"promote"},n)];return{...h(
-    void 0,n),orders:[{do:"forget-promote"}],log:r}}function If(t,e){return qr(e,_(t),t.override?.acceptsEmpty||!M(t))}var rc=3e4,MR=36e4;function $e(t){return(0,Tf.join)(t,"override.json")}function _f(t,e){return Nn($e(t),Me(e))}var Fo=class{constructor(e,n,r){this.settings=e;this.
-    log=n;this.onClosed=r}settings;log;onClosed;request;restartedAt=0;poll(){let e=this.request;this.request=Te(N($e(this.settings.runDir))),e&&!this.request&&this.
+     not full`)}finally{await v.rm(e,{force:!0}).catch(()=>{})}}var Do=`${le}.staged`;function If(t,e){return Ut((0,Et.join)(t,"redis",Do),e)}function Hr(t){return v.existsSync((0,Et.join)(t,"redis",Do))}async function Fo(t){
+    Hr(t)&&await Rt(t,Do)}async function Tf(t,e,n){let r=(0,Et.join)(t,"redis"),s=e.there&&e.fault===void 0?await ue(t):void 0,o=s&&await Hn(t,`replaced-in-epoch-${n}`);
+    if(await J(cn(t),"shortened"),await No(t),s)for(let i of[s.format==="snapshot"?le:ie,(0,Et.basename)(s.path)])v.existsSync((0,Et.join)(r,i))&&await Rt(t,i);return await v.
+    rename((0,Et.join)(r,Do),(0,Et.join)(r,Lo)),o}function jo({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
+    The ${e.keys===void 0?"data":jR(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function jR(t){return t===1?"1 key":`${t} keys`}function h(t,e,n=$R){return{memory:t,orders:[],needs:n,why:e}}var $R={};function Vr(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
+    return`${jo({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
+    erver that has data."}function gn(t){let e=bt(t);return e?!e.isStaged||t.server.state==="waiting":t.promoteOrdered}function _f(t){if(M(t))return t.override?t.plan.
+    ordinal:T(t).find(({hasOverride:e})=>e)?.ordinal}function Nf(t,e){if(!gn(t))return!1;if(bt(t)?.loadsCopy)return!e.position?.stream;if(Lf(t,e)!==void 0)return!1;
+    if(t.override?.loadsCopy)return!0;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.position?.epoch!==0||!T(t).some(n)}function Cf(t,e){let n=t.
+    promoteOrdered&&!e.isPreparing?Lf(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");let r=[g("order-refused",{order:"promote"},n)];return{...h(
+    void 0,n),orders:[{do:"forget-promote"}],log:r}}function Lf(t,e){return Vr(e,T(t),t.override?.acceptsEmpty||!M(t))}var ic=3e4,WR=36e4;function Ue(t){return(0,Df.join)(t,"override.json")}function Ff(t,e){return _n(Ue(t),xe(e))}var $o=class{constructor(e,n,r){this.settings=e;this.
+    log=n;this.onClosed=r}settings;log;onClosed;request;restartedAt=0;poll(){let e=this.request;this.request=Ce(N(Ue(this.settings.runDir))),e&&!this.request&&this.
     onClosed(),!e&&this.request&&this.log(g("promote",{},"An operator has chosen this server."))}review(e,n,r=Date.now()){let{request:s,settings:o}=this;if(!s||!n)return;
-    let i=[n,...Q(e)].map(({term:u})=>u),a=({epoch:u,master:p,isWritable:f})=>f&&p!==void 0&&u>s.epoch,d=[e.epochRecord?.term??n.term,...i].find(a)?.master;if(d===n.
+    let i=[n,...z(e)].map(({term:u})=>u),a=({epoch:u,master:p,isWritable:f})=>f&&p!==void 0&&u>s.epoch,d=[e.epochRecord?.term??n.term,...i].find(a)?.master;if(d===n.
     ordinal)return this.close();if(d!==void 0)return this.close(`Server ${d} has become the master.`);let l=n.isPreparing&&n.ballot.isWritable?void 0:this.whyObsolete(
-    s,e,n,r);return l?this.close(l):{...s,isStaged:Vr(o.dataDir)}}whyObsolete(e,n,r,s){let o=[...n.agents.keys()].find(c=>!e.agents.includes(c));if(o!==void 0)return`\
-    Server ${o} has returned.`;let i=M(n)?void 0:E(n);return i&&i.replicationId!==e.replicationId?"The server has restarted or synced.":(e.loadsCopy&&r.server==="do\
-    wn"&&s-e.unixMs<MR&&(this.restartedAt=s),Math.abs(s-Math.max(e.unixMs,this.restartedAt))>=rc?"No election was possible.":e.loadsCopy?void 0:qr(r,Q(n),e.acceptsEmpty))}close(e){
-    q($e(this.settings.runDir)),this.request=void 0,this.onClosed(),e&&this.log(g("order-refused",{order:"promote"},e))}};var $f=require("node:crypto"),oc=require("node:path");var Nf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
+    s,e,n,r);return l?this.close(l):{...s,isStaged:Hr(o.dataDir)}}whyObsolete(e,n,r,s){let o=[...n.agents.keys()].find(c=>!e.agents.includes(c));if(o!==void 0)return`\
+    Server ${o} has returned.`;let i=M(n)?void 0:R(n);return i&&i.replicationId!==e.replicationId?"The server has restarted or synced.":(e.loadsCopy&&r.server==="do\
+    wn"&&s-e.unixMs<WR&&(this.restartedAt=s),Math.abs(s-Math.max(e.unixMs,this.restartedAt))>=ic?"No election was possible.":e.loadsCopy?void 0:Vr(r,z(n),e.acceptsEmpty))}close(e){
+    q(Ue(this.settings.runDir)),this.request=void 0,this.onClosed(),e&&this.log(g("order-refused",{order:"promote"},e))}};var Xf=require("node:crypto"),fc=require("node:path");var jf=require("node:crypto");var UR=/<([a-z][a-z-]*)>/g;function ac(t,e,n){let r=c=>new Error(`${t} in the ConfigMap ${c}. Apply the manifests without changes to that file.`),s=new Map(Object.entries(n).filter(([,c])=>c!==
+    void 0)),o=new Set(s.keys()),i=e.replace(/^\s*#.*$/gm,"").replace(UR,(c,l)=>{if(!s.has(l))throw r(`has the placeholder ${c}, for which the agent has no value`);
+    return o.delete(l),[s.get(l)].flat().join(`
+    `)}),[a]=o;if(a!==void 0)throw r(`lacks the line with <${a}>`);return`${i.split(`
+    `).filter(c=>c!=="").join(`
+    `)}
+    `}var ne={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var lc=1;function $f(t){return ac("redis.conf",t.template,{...Uf("redis",t),...cc("replication",t.login),"announced-port":t.relay?.port??t.port,"relay-socket":t.
+    relay&&At(t.relay.socket),"busy-reply-ms":t.busyReplyMs,"pid-file":At(t.pidFile),"load-directives":t.loadDirectives??[],"closed-port":lc})}function Wf(t){let{masterName:e,
+    port:n,redisPort:r,me:s,master:o,servers:i,sentinels:a,sentinelIds:d,downAfter:c}=t,l=ac("sentinel.conf",t.template,{...Uf("sentinel",t),...cc("peer",t.sentinelLogin),
+    ...cc("server",t.serverLogin),"announced-port":n,"gateway-socket":At(t.socket),"sentinel-id":d[a.indexOf(s)],"master-address":o,"master-port":r,"config-epoch":t.
+    configEpoch,"leader-epoch":t.leaderEpoch,"current-epoch":t.currentEpoch,"known-replicas":i.filter(u=>u!==o).map(u=>`sentinel known-replica ${e} ${u} ${r}`),"kno\
+    wn-sentinels":a.flatMap((u,p)=>u===s?[]:`sentinel known-sentinel ${e} ${u} ${n} ${d[p]}`)});return c===void 0?l:`${l}sentinel down-after-milliseconds ${e} ${c}
+    `}function Wo(...t){return(0,jf.createHash)("sha1").update(t.join("/")).digest("hex")}function Uo(t,e){let n,r={configEpoch:0,leaderEpoch:0,currentEpoch:0};for(let s of(t??
+    "").split(`
+    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r.currentEpoch=dc(a[0]):i==="config-epoch"&&a[0]===
+    e?r.configEpoch=dc(a[1]):i==="leader-epoch"&&a[0]===e&&(r.leaderEpoch=dc(a[1])))}return{master:n,...r}}function dc(t){return t!==void 0&&/^\d+$/.test(t)&&Number(
+    t)<$n(Date.now())?Number(t):0}function cc(t,{user:e,password:n}){return{[`${t}-user`]:e,[`${t}-password`]:At(n)}}function Uf(t,e){let{bind:n,port:r,dir:s,me:o,auth:i,
+    tls:a}=e;return{"bind-addresses":n,...a?BR(t,r,a):{port:r},"own-address":o,"data-directory":At(s),password:i.password===void 0?void 0:At(i.password),"acl-users":i.
+    userLines}}function BR(t,e,n){let r=n.transition?.[t],s=Object.entries(uc(n.dir)).map(([o,i])=>[o,At(i)]);return{port:r?.plain,"tls-port":r?.tls??e,...Object.fromEntries(
+    s)}}function uc(t){return{"tls-cert-file":`${t}/${ne.cert}`,"tls-key-file":`${t}/${ne.key}`,"tls-ca-cert-file":`${t}/${ne.ca}`}}function At(t){return`"${t.replace(
+    /[\\"]/g,"\\$&")}"`}var Bf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
     iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},Gn="\
-    propagation-error-behavior";function jo(t){return t?"ignore":"panic-on-replicas"}function Cf(t){return t===Gn||Object.hasOwn(Nf,t)}var Lf="down-after-millisecon\
-    ds";function Df(t){let e=new Map(Object.entries(Nf));for(let[,n="",r=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))e.has(n)&&e.set(n,r.toLowerCase());return e}function Ff(t,e){
-    let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function Gr(t,e){
-    return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var sc="agent:local",OR="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",xR={redis:["+ping","+psync","+replconf"],valkey:["+ping","+psync",
-    "+sync","+replconf"]},PR="replica:backing-off",Wf="local-password",kR=3e3,jf=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function Uf(t){let e=(0,$f.randomBytes)(
-    24).toString("hex");return G((0,oc.join)(t,Wf),e),`user ${sc} on #${st(e)} ${OR}`}var $o=class{constructor(e,n){this.context=e;this.currentLogin=n;let{local:r,passwordsDir:s}=e.
-    settings;this.link=new Ee({...en(e,r,"role"),keys:{user:sc,get used(){return N((0,oc.join)(s,Wf))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],
-    ()=>{}))})}context;currentLogin;link;changes=0;usedLogin;get isLoginOutdated(){let{epoch:e,requiredLineage:n}=this.currentLogin();return this.usedLogin?.epoch===
-    e&&this.usedLogin.requiredLineage!==n}setRole({role:e,master:n,wasMaster:r},s){let{plan:o,settings:i}=this.context,a=r?[jf]:[],{epoch:d}=this.currentLogin(),c=o.
-    strict?[]:[this.login({epoch:d})];if(this.usedLogin=e.kind==="follower"?this.currentLogin():void 0,e.kind==="sealed"){let l=["ACL","DELUSER",...this.replicaUsers(
-    d)];this.send(e.staysMaster?[l]:[l,...c,this.detach(),...a],s)}else if(e.kind==="leader"){let l=r?[this.detach(),jf]:[],p=[...this.replicaUsers(e.epoch),...this.
+    propagation-error-behavior";function Bo(t){return t?"ignore":"panic-on-replicas"}function Hf(t){return t===Gn||Object.hasOwn(Bf,t)}var Vf="down-after-millisecon\
+    ds";function qf(t){let e=new Map(Object.entries(Bf));for(let[,n="",r=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))e.has(n)&&e.set(n,r.toLowerCase());return e}function Gf(t,e){
+    let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function qr(t,e){
+    return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var pc="agent:local",HR="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",VR={redis:["+ping","+psync","+replconf"],valkey:["+ping","+psync",
+    "+sync","+replconf"]},qR="replica:backing-off",zf="local-password",Yf=3e3,Kf=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function Qf(t){let e=(0,Xf.randomBytes)(
+    24).toString("hex");return Y((0,fc.join)(t,zf),e),`user ${pc} on #${st(e)} ${HR}`}var Ho=class{constructor(e,n){this.context=e;this.currentLogin=n;let{local:r,passwordsDir:s}=e.
+    settings;this.link=new Ae({...nn(e,r,"role"),keys:{user:pc,get used(){return N((0,fc.join)(s,zf))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],
+    ()=>{}))})}context;currentLogin;link;changes=0;usedLogin;loadEndedOn;get isLoginOutdated(){let{epoch:e,requiredLineage:n}=this.currentLogin();return this.usedLogin?.
+    epoch===e&&this.usedLogin.requiredLineage!==n}setRole({role:e,master:n,wasMaster:r},s){let{plan:o,settings:i}=this.context,a=r?[Kf]:[],{epoch:d}=this.currentLogin(),
+    c=o.strict?[]:[this.login({epoch:d})];if(this.usedLogin=e.kind==="follower"?this.currentLogin():void 0,e.kind==="sealed"){let l=["ACL","DELUSER",...this.replicaUsers(
+    d)];this.send(e.staysMaster?[l]:[l,...c,this.detach(),...a],s)}else if(e.kind==="leader"){let l=r?[this.detach(),Kf]:[],p=[...this.replicaUsers(e.epoch),...this.
     replicaUsers("any")].map(f=>this.admitReplicas(f));this.send([...p,...e.isWritable?[...c,["REPLICAOF","NO","ONE"]]:l],s)}else{let l=o.strict?[]:this.replicaUsers(
-    "any").map(u=>this.admitReplicas(u));this.send([...l,this.login(e),["REPLICAOF",n,String(i.redisPort)],...a],s,e.skipsRejected)}}async setFeeder({feeder:e},n,r){
-    if(!e)return this.send([this.detach()],r);let s=++this.changes;if(!await n()||s!==this.changes)return r("refused");let{settings:o,passwords:i}=this.context,{user:a="",
-    password:d=""}=Y(o,"replication",i.used),c=["CONFIG","SET","masteruser",a,"masterauth",d];this.send([c,["REPLICAOF",e.host,String(e.port)]],r)}login({epoch:e,isHeld:n}){
-    let{plan:r,settings:s,passwords:o}=this.context,{password:i="none"}=Y(s,"replication",o.used),a=this.replicaUser(r.strict?e:"any",this.currentLogin().requiredLineage);
-    return["CONFIG","SET","masteruser",n?PR:a,"masterauth",i]}replicaUser(e,n){let{namespace:r,topology:s}=this.context.settings;return`replica:epoch-${e}:${r}/${s}${n?
-    `:${n}`:""}`}replicaUsers(e){return[this.replicaUser(e,this.currentLogin().lineage),this.replicaUser(e)]}detach(){return["REPLICAOF",this.context.plan.me,String(
-    Sd)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].filter(d=>d!==void 0),o=s.map(d=>St(d,"replication")),i=this.context.settings.users?.
-    default==="closed"?o:[...s,...o],a=i.length>0?i.map(d=>`#${st(d)}`):["nopass"];return["ACL","SETUSER",e,"on","resetpass",...a,...xR[this.context.settings.engine]]}send(e,n,r=!1){
-    this.changes++;let s=["CONFIG","SET",Gn,jo(r)],o=[["CLIENT","KILL","USER",sc,"SKIPME","yes"],s,...e];this.link.runAll(o,kR).then(i=>n(i?"done":"failed"))}};var IR=500;function Hf(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(Wo,"the server is not waiting to start");let{startedAt:i=-1/0}=e;if(i>=
-    r.since&&s-i<5e3)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(Wo,`${o.fault}`);let a=n&&!Et(t)?TR(t,n):void 0,d=o.there&&o.fault!==
-    void 0&&n?.choice?.position.epoch!==0;if(!n||!(nn(n)&&!d||a!==void 0||!M(t)))return{...h(Wo,ic,{servers:200,sentinels:200}),again:200};let c=I(t.servers.get(a??
-    ""),s-F);if(a!==void 0&&o.snapshot&&!c&&s-r.since<IR)return{...h(Wo,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:
-    NR(t,c),p=lt(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,
-    movedAside:o.fault&&`damaged-file (${o.fault})`},m=[nn(n)?g("start-master",f):g("start-replica",{master:a,...f})];return u!==void 0&&m.push(g("full-sync-needed",
-    {},u)),{...h({startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var ic="there is no master yet",Wo={};function TR(t,e){let n=rn(e)?.master,r=D(t,
-    n);if(r===void 0||n===e.ordinal)return;let s=I(t.servers.get(r),t.now-F);return j(t,n)?.isLeading||s?.role==="master"?r:void 0}var _R=1e3,Bf=50,ac="the replica \
-    had skipped a replicated command";function Vf(t,e){let n=E(t);return M(t)?n?.role==="master"?"the server stopped as the master":!n?.isOnDisk||n.loading||n.syncing||
+    "any").map(u=>this.admitReplicas(u));this.send([...l,this.login(e),["REPLICAOF",n,String(i.serverPort)],...a],s,e.skipsRejected)}}async setFeeder({feeder:e},n,r){
+    if(!e)return this.send([this.detach()],r);let s=++this.changes;if(!await n()||s!==this.changes)return r("refused");let{user:o,password:i}=ce("replication",this.
+    context.passwords.used),a=["CONFIG","SET","masteruser",o,"masterauth",i];this.send([a,["REPLICAOF",e.host,String(e.port)]],r)}login({epoch:e,isHeld:n}){let{plan:r,
+    passwords:s}=this.context,o=de(s.used,"replication"),i=this.replicaUser(r.strict?e:"any",this.currentLogin().requiredLineage);return["CONFIG","SET","masteruser",
+    n?qR:i,"masterauth",o]}replicaUser(e,n){let{namespace:r,topology:s}=this.context.settings;return`replica:epoch-${e}:${r}/${s}${n?`:${n}`:""}`}replicaUsers(e){return[
+    this.replicaUser(e,this.currentLogin().lineage),this.replicaUser(e)]}detach(){return["REPLICAOF",this.context.plan.me,String(lc)]}admitReplicas(e){let{used:n,accepted:r}=this.
+    context.passwords,s=[n,r].flatMap(o=>o?`#${st(de(o,"replication"))}`:[]);return["ACL","SETUSER",e,"on","resetpass",...s,...VR[this.context.settings.engine]]}send(e,n,r=!1){
+    this.changes++;let s=["CONFIG","SET",Gn,Bo(r)],o=[["CLIENT","KILL","USER",pc,"SKIPME","yes"],s,...e],i=e.some(([a])=>a==="REPLICAOF");this.link.runAll(o,Yf).then(
+    a=>a&&(!i||this.endLoad())).then(a=>n(a?"done":"failed"))}async endLoad(){let e=this.link.connectedSince;if(e===void 0)return!1;if(e===this.loadEndedOn)return!0;
+    let n=await this.link.runAll([this.context.accounts.afterLoadCommand()],Yf);return n&&(this.loadEndedOn=e),n}};var GR=500;function Zf(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(Vo,"the server is not waiting to start");let{startedAt:i=-1/0}=e;if(i>=
+    r.since&&s-i<5e3)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(Vo,`${o.fault}`);let a=n&&!bt(t)?YR(t,n):void 0,d=o.there&&o.fault!==
+    void 0&&n?.choice?.position.epoch!==0;if(!n||!(sn(n)&&!d||a!==void 0||!M(t)))return{...h(Vo,mc,{servers:200,sentinels:200}),again:200};let c=P(t.servers.get(a??
+    ""),s-F);if(a!==void 0&&o.snapshot&&!c&&s-r.since<GR)return{...h(Vo,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:
+    XR(t,c),p=ct(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,
+    movedAside:o.fault&&`damaged-file (${o.fault})`},m=[sn(n)?g("start-master",f):g("start-replica",{master:a,...f})];return u!==void 0&&m.push(g("full-sync-needed",
+    {},u)),{...h({startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var mc="there is no master yet",Vo={};function YR(t,e){let n=on(e)?.master,r=D(t,
+    n);if(r===void 0||n===e.ordinal)return;let s=P(t.servers.get(r),t.now-F);return j(t,n)?.isLeading||s?.role==="master"?r:void 0}var KR=1e3,Jf=50,hc="the replica \
+    had skipped a replicated command";function em(t,e){let n=R(t);return M(t)?n?.role==="master"?"the server stopped as the master":!n?.isOnDisk||n.loading||n.syncing||
     n.streamOffset===void 0?"the server stopped before it had synced and written its AOF, or its AOF was disabled":t.divergedRun===t.server.run?"a client had made t\
-    he replica writable":e?.skipped?ac:_(t).some(({server:s,canServe:o})=>s==="running"&&o)?void 0:"no other server kept running":"the topology was read-only"}function NR(t,e){
-    let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!M(t)||!lt(t))return{};let o=r;return n&&e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+
+    he replica writable":e?.skipped?hc:T(t).some(({server:s,canServe:o})=>s==="running"&&o)?void 0:"no other server kept running":"the topology was read-only"}function XR(t,e){
+    let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!M(t)||!ct(t))return{};let o=r;return n&&e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+
     1<(e.backlogStart??1/0)&&(o="the master's backlog no longer has the missed writes. Raise replicationBacklog"):o="the master has restarted, or has changed more t\
-    han once, since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function Yr(t,e){return e!==void 0&&Qe(t)&&E(
-    t)?.linkDownMs===1/0}function Uo(t,e){let n=E(t);return e?.substitute==="nothing"&&e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function qf(t,e){
-    let n=E(t);if(!e||!n)return h(e,"no AOF is waiting to be enabled");if(Uo(t,e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...h(e,"a client has over\
+    han once, since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function Gr(t,e){return e!==void 0&&Je(t)&&R(
+    t)?.linkDownMs===1/0}function qo(t,e){let n=R(t);return e?.substitute==="nothing"&&e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function tm(t,e){
+    let n=R(t);if(!e||!n)return h(e,"no AOF is waiting to be enabled");if(qo(t,e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...h(e,"a client has over\
     written the AOF"),orders:d}}if(!n.hasStoppedAof)return h(void 0,"the AOF is enabled");let{substitute:r,enabledAt:s=-1/0}=e;if(n.syncing&&r==="snapshot"){let d=[
     g("full-sync-needed",{},"the master has refused a partial resync. Its log has the reason")];return{...h({substitute:"nothing"},"receiving a full sync"),log:d}}if(n.
-    loading||n.streamOffset===void 0)return h(e,"waiting for the first sync",{own:Bf});let o=t.now-s>=_R,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:
-    e;return{...h(a,"enabling the AOF",{own:Bf}),orders:i}}var Gf=2**20,CR=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,Yf="the server was killed before it had saved a snapshot. If that happens in every update, r\
-    aise pod.terminationGracePeriod",Bo=class{constructor(e,n,r){this.context=e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requestedToken;async request(e){
+    loading||n.streamOffset===void 0)return h(e,"waiting for the first sync",{own:Jf});let o=t.now-s>=KR,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:
+    e;return{...h(a,"enabling the AOF",{own:Jf}),orders:i}}var nm=2**20,zR=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,rm="the server was killed before it had saved a snapshot. If that happens in every update, r\
+    aise pod.terminationGracePeriod",Go=class{constructor(e,n,r){this.context=e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requestedToken;async request(e){
     let{settings:n,log:r}=this.context,s=this.lifecycle.redis.runningToken;if(!n.persistent||n.snapshots||s===void 0)return;let o=e??await this.configure(s);o!==void 0&&
-    r(g("snapshot-skipped",{},o)),await Sf(n.dataDir,o??Yf)}async finish(){let{settings:e,log:n}=this.context;if(this.requestedToken){if(!this.lifecycle.hasExitedCleanly(
-    this.requestedToken))return n(g("snapshot-skipped",{},Yf));await yf(e.dataDir),n(g("snapshot-saved"))}}async configure(e){let n=await this.send(["INFO","memory",
-    "replication","keyspace","commandstats"]);if(n.kind!=="reply")return`INFO failed: ${Ie(n)}`;if(this.context.settings.engine==="redis"&&CR.test(String(n.reply)))
-    return"hash fields have TTLs, and Redis can lose late changes to such fields";let r=z(String(n.reply)),s=await gf(this.context.settings.dataDir),[o,i]=[Number(r.
-    get("used_memory"))/Gf,s/Gf];if(i<o)return`a snapshot needs up to ${Math.ceil(o)} MiB, but the volume has ${Math.floor(i)} MiB free. Enlarge the volume`;let a=await this.
-    send(["CONFIG","SET","shutdown-on-sigterm","save"]);if(a.kind!=="reply")return`CONFIG SET failed: ${Ie(a)}`;this.requestedToken=e}async send(e){return this.servers.
-    link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var Yn=require("node:crypto"),zf=require("node:events"),qo=require("node:net"),Qf=require("node:tls");var Kf=require("node:tls"),LR=22,DR=4e3;function Ho(t,e,n){let r=setTimeout(()=>t.destroy(),DR).unref();t.on("error",()=>{}),t.once("data",s=>{clearTimeout(r),t.
-    pause().unshift(s);let o=s[0]===LR,i=o?new Kf.TLSSocket(t,{isServer:!0,secureContext:e}):t.resume();n(i,o)})}var FR=200,jR=4e3,$R=16384,Jf=256,Xf=16,WR=/^[0-9a-f]{32}$/,Vo=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new J(Rt);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){
-    this.server=(0,qo.createServer)({noDelay:!0},n=>this.accept(n)),this.server.maxConnections=Jf,await(0,zf.once)(this.server.listen({port:this.props.port,host:e}),
+    r(g("snapshot-skipped",{},o)),await Ef(n.dataDir,o??rm)}async finish(){let{settings:e,log:n}=this.context;if(this.requestedToken){if(!this.lifecycle.hasExitedCleanly(
+    this.requestedToken))return n(g("snapshot-skipped",{},rm));await bf(e.dataDir),n(g("snapshot-saved"))}}async configure(e){let n=await this.send(["INFO","memory",
+    "replication","keyspace","commandstats"]);if(n.kind!=="reply")return`INFO failed: ${Ne(n)}`;if(this.context.settings.engine==="redis"&&zR.test(String(n.reply)))
+    return"hash fields have TTLs, and Redis can lose late changes to such fields";let r=X(String(n.reply)),s=await Rf(this.context.settings.dataDir),[o,i]=[Number(r.
+    get("used_memory"))/nm,s/nm];if(i<o)return`a snapshot needs up to ${Math.ceil(o)} MiB, but the volume has ${Math.floor(i)} MiB free. Enlarge the volume`;let a=await this.
+    send(["CONFIG","SET","shutdown-on-sigterm","save"]);if(a.kind!=="reply")return`CONFIG SET failed: ${Ne(a)}`;this.requestedToken=e}async send(e){return this.servers.
+    link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var Yn=require("node:crypto"),im=require("node:events"),Xo=require("node:net"),am=require("node:tls");var sm=require("node:tls"),QR=22,JR=4e3;function Yo(t,e,n){let r=setTimeout(()=>t.destroy(),JR).unref();t.on("error",()=>{}),t.once("data",s=>{clearTimeout(r),t.
+    pause().unshift(s);let o=s[0]===QR,i=o?new sm.TLSSocket(t,{isServer:!0,secureContext:e}):t.resume();n(i,o)})}var ZR=200,eE=4e3,tE=16384,dm=256,om=16,nE=/^[0-9a-f]{32}$/,Ko=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new Q(wt);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){
+    this.server=(0,Xo.createServer)({noDelay:!0},n=>this.accept(n)),this.server.maxConnections=dm,await(0,im.once)(this.server.listen({port:this.props.port,host:e}),
     "listening")}start(){for(let e of this.props.hosts.keys())this.dial(e)}tick(e){if(this.heartbeats.startIfDue(e)){for(let n of this.sessions)n.heartbeat();this.extraHeartbeat?.
     refresh()}return this.heartbeats.due}publish(e){this.payload=JSON.stringify(e),e.isLeading&&this.props.detectsNodeLoss?this.extraHeartbeat??=setTimeout(()=>this.
     broadcast(""),So).unref():(clearTimeout(this.extraHeartbeat),this.extraHeartbeat=void 0),this.broadcast(this.payload)}close(){this.isClosed=!0,clearTimeout(this.
     extraHeartbeat),this.server?.close();for(let{socket:e}of this.sessions)e.destroy()}broadcast(e){for(let n of this.sessions)n.send(e)}accept(e){let{tls:n}=this.props;
-    if(!n){this.open(e);return}Ho(e,n.context(),(r,s)=>{this.isClosed||!(s||n.acceptsPlaintext)?r.destroy():this.open(r)})}dial(e){if(this.isClosed)return;let n={host:this.
-    props.hosts[e],port:this.props.port},r=this.props.tls?.optionsFor(e),s=(r?(0,Qf.connect)({...n,...r}):(0,qo.connect)(n)).setNoDelay(),o=setTimeout(()=>s.connecting&&
-    s.destroy(),wr).unref();s.once("close",()=>{clearTimeout(o),setTimeout(()=>this.dial(e),FR).unref()}),this.open(s,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new dc(
-    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=UR(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
+    if(!n){this.open(e);return}Yo(e,n.context(),(r,s)=>{this.isClosed||!(s||n.acceptsPlaintext)?r.destroy():this.open(r)})}dial(e){if(this.isClosed)return;let n={host:this.
+    props.hosts[e],port:this.props.port},r=this.props.tls?.optionsFor(e),s=(r?(0,am.connect)({...n,...r}):(0,Xo.connect)(n)).setNoDelay(),o=setTimeout(()=>s.connecting&&
+    s.destroy(),Sr).unref();s.once("close",()=>{clearTimeout(o),setTimeout(()=>this.dial(e),ZR).unref()}),this.open(s,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new yc(
+    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=rE(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
     o.ordinal,i),r.onReport(o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},
-    dc=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
+    yc=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
     "data",i=>{try{this.read(i)}catch{e.destroy()}}),e.write(`${this.nonce}
     `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,Yn.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;batches=new Map;send(e){
     if(this.peerNonce===void 0||!this.isDialer&&this.received===0)return;let n=this.sign(this.isDialer,this.sent++,e);this.socket.write(`${n.join(",")} ${e}
-    `)}heartbeat(){this.silentMs+=Rt,this.silentMs>jR?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
-    `);if(this.buffer=n.pop(),this.buffer.length>$R)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(WR.
+    `)}heartbeat(){this.silentMs+=wt,this.silentMs>eE?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
+    `);if(this.buffer=n.pop(),this.buffer.length>tE)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(nE.
     test(r))this.peerNonce=r,this.send(this.currentPayload());else throw new Error("expected a nonce")}readSigned(e){let n=e.indexOf(" "),r=e.slice(n+1),s=e.slice(0,
     n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,Yn.timingSafeEqual)(
     a,d))))throw new Error("the signature is invalid");this.silentMs=0,++this.received===1&&!this.isDialer&&this.send(this.currentPayload()),this.onPayload(r)}sign(e,n,r){
     if(r!=="")return this.hmacs(e,n,r);let s=this.props.passwords().join(`
-    `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+Xf){let i=Array.from({length:Xf},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
+    `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+om){let i=Array.from({length:om},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
     batches.set(e,o)}return o.signatures[n-o.first]}hmacs(e,n,r){let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-re\
-    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Yn.createHmac)("sha256",i).update(o).digest("base64url"))}};function UR(t,e){
+    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Yn.createHmac)("sha256",i).update(o).digest("base64url"))}};function rE(t,e){
     let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(f=>f.size)],c=f=>m=>Number.isInteger(m)&&m>=0&&m<f,l=a.settled??
-    {size:s,epoch:0};if(![o,i,l,...a.proposed].map(({epoch:f})=>f).every(c(Cn(Date.now())))||![r,l.size,...d].every(c(Jf))||!e(r))throw new Error("the report is inv\
-    alid");return n}var Sm=require("node:crypto");var Zf=["active","standby","demoted","fenced"];function cc(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function em(t,e){
-    let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function ut(t){let e=t.flatMap(n=>n?.writer??[]);
-    return e.find(n=>e.every(r=>cc(n,r)>=0))}function tm(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function nm(t){let{version:e,role:n,term:r,
-    pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function yn(t){return t?.pair!==
-    void 0}function BR({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function lc(t){return t&&t.role!=="active"&&BR(t)?t.migration?.external:void 0}var Ht="/incarnation",Go="x-signature",Kr=8192,Yo=["new","receiving","promoting","active"],Ko="A restore is replacing the topology's data. If it was interrupted\
+    {size:s,epoch:0};if(![o,i,l,...a.proposed].map(({epoch:f})=>f).every(c($n(Date.now())))||![r,l.size,...d].every(c(dm))||!e(r))throw new Error("the report is inv\
+    alid");return n}var km=require("node:crypto");var cm=["active","standby","demoted","fenced"];function gc(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function lm(t,e){
+    let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function lt(t){let e=t.flatMap(n=>n?.writer??[]);
+    return e.find(n=>e.every(r=>gc(n,r)>=0))}function um(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function pm(t){let{version:e,role:n,term:r,
+    pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function Sn(t){return t?.pair!==
+    void 0}function sE({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function Sc(t){return t&&t.role!=="active"&&sE(t)?t.migration?.external:void 0}var Vt="/incarnation",zo="x-signature",Yr=8192,Qo=["new","receiving","promoting","active"],Jo="A restore is replacing the topology's data. If it was interrupted\
     , run 'cdkrs restore' again.";function H(t){let{phase:e,load:n,writer:r}=t??{};if(e!=="receiving"||!n?.replaces)return!1;let s=n.replaces.writer;return!r||r.role===
-    "active"||s!==void 0&&cc(r,s)<=0}var rm="The nonce is stale: another order was accepted, or the agent has restarted.";var om=require("node:events"),Xr=require("node:http");function sm(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
-    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var HR=128,Xo=5e3,VR=15e3,qR=8192,GR=/^(::ffff:)?127\.|^::1$/;async function im(t){let e={maxHeaderSize:qR,connectionsCheckingInterval:2*Xo},n=(0,Xr.createServer)(
-    e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await KR(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&XR(s,a)});return t.certificate&&
-    YR(n,t.certificate),sm(n,HR,r=>r.timeout===0),n.headersTimeout=Xo,n.requestTimeout=Xo,n.timeout=Xo,await(0,om.once)(n.listen({port:t.port,host:t.host}),"listeni\
-    ng"),n.on("error",()=>{}),n}function YR(t,e){let[n]=t.listeners("connection"),r=s=>n?.call(t,s);t.removeAllListeners("connection").on("connection",s=>{let o=e();
-    o?Ho(s,o,r):r(s)})}function KR({get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(VR),
-    e[r.path]?.(r);if(s==="POST"&&n)return[o.remoteAddress,o.localAddress].every((d="")=>GR.test(d))?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted \
+    "active"||s!==void 0&&gc(r,s)<=0}var fm="The nonce is stale: another order was accepted, or the agent has restarted.";var hm=require("node:events"),Kr=require("node:http");function mm(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
+    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var oE=128,Zo=5e3,iE=15e3,aE=8192,dE=/^(::ffff:)?127\.|^::1$/;async function ym(t){let e={maxHeaderSize:aE,connectionsCheckingInterval:2*Zo},n=(0,Kr.createServer)(
+    e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await lE(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&uE(s,a)});return t.certificate&&
+    cE(n,t.certificate),mm(n,oE,r=>r.timeout===0),n.headersTimeout=Zo,n.requestTimeout=Zo,n.timeout=Zo,await(0,hm.once)(n.listen({port:t.port,host:t.host}),"listeni\
+    ng"),n.on("error",()=>{}),n}function cE(t,e){let[n]=t.listeners("connection"),r=s=>n?.call(t,s);t.removeAllListeners("connection").on("connection",s=>{let o=e();
+    o?Yo(s,o,r):r(s)})}function lE({get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(iE),
+    e[r.path]?.(r);if(s==="POST"&&n)return[o.remoteAddress,o.localAddress].every((d="")=>dE.test(d))?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted \
     from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not fou\
-    nd; try ${Object.keys(t).join(", ")}`}}function XR(t,{status:e,body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"c\
+    nd; try ${Object.keys(t).join(", ")}`}}function uE(t,{status:e,body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"c\
     lose"}),t.end(n.endsWith(`
     `)?n:`${n}
-    `)}function zo(t){return{status:t===void 0?200:503,body:t??"ok"}}function am(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
-    function Qo(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function uc(t,e){let n=()=>$s(t).setTimeout(e.timeout??0);return(0,Xr.request)(
-    {host:t.host,port:t.port,...e,createConnection:n})}function gn(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(new Error(`the request to ${t.host} \
-    timed out`))),t.on("error",r).on("response",n).end(e)})}async function dm(t,e=Number.POSITIVE_INFINITY){let n=[],r=0;for await(let s of t){if(r+=s.length,r>e)throw new Error(`the file is larger than ${e} bytes`);n.push(
-    s)}return Buffer.concat(n).toString()}async function cm(t){return dm(await gn((0,Xr.request)(t)))}var lm=require("node:path");function um(t,e){return $d(zr(t),e)}async function pm(t,e){let n=zr(t);await Dp(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function zr(t){return(0,lm.join)(
-    t,"incarnation.json")}var Ot=/^[\w-]{1,64}$/,zR=/^[\w.:-]{1,253}$/,fm=/^replaced-\w{1,32}\.rdb$/,QR=["loading","complete","failed"],mm=1e8,JR=2*Kr+1024;async function Qr(t){let e=Buffer.
-    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>JR)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
-    parse(n)}}function hm(t){let e=xt(t),n={id:de(e,"id",Ot),nonce:de(e,"nonce")},r=Jr(e,"order",["attach","record","promote","writer","allow-start","restore","repl\
-    ace"]);if(r==="writer")return{...n,order:r,writer:fc(e.writer)};if(r==="allow-start")return{...n,order:r};if(r==="restore")return{...n,order:r,source:de(e,"sour\
-    ce"),keys:Oe(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:de(e,"file",fm);return{...n,order:r,keys:Oe(e,"keys",0),file:o}}if(r==="record")return{
-    ...n,order:r,load:gm(e.load)};if(r==="promote")return{...n,order:r,offset:Oe(e,"offset",0)};let s={host:de(e,"host",zR),port:Oe(e,"port",1,65535)};return{...n,order:r,
-    ...s,source:de(e,"source"),discard:e.discard===!0}}function pc(t){let e=xt(t);return{phase:Jr(e,"phase",Yo),...e.id!==void 0&&{id:de(e,"id",Ot)},...e.load!==void 0&&
-    {load:gm(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:Oe(e,"promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:Oe(e,"promotedIn",0)},...e.hasReceived===
-    !0&&{hasReceived:!0},...e.writer!==void 0&&{writer:fc(e.writer)}}}function ym(t){return{...pc(t),version:1,nonce:de(xt(t),"nonce",Ot)}}function gm(t){let e=xt(t);
-    return{source:de(e,"source"),state:Jr(e,"state",QR),...e.problem!==void 0&&{problem:de(e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:de(e,"verifiedIn",Ot)},
-    ...e.replaces!==void 0&&{replaces:ZR(e.replaces)}}}function ZR(t){let e=xt(t),n=e.dump===void 0?void 0:xt(e.dump);return{id:de(e,"id",Ot),epoch:Oe(e,"epoch",0),
-    ...e.keys!==void 0&&{keys:Oe(e,"keys",0)},...n&&{dump:{server:Oe(n,"server",0),file:de(n,"file",fm)}},...e.writer!==void 0&&{writer:fc(e.writer)},...e.missed!==
-    void 0&&{missed:eE(e.missed)}}}function eE(t){let e=xt(t),{servers:n}=e;if(!Array.isArray(n)||!n.every(Number.isInteger))throw new Error("'servers' must list or\
-    dinals");return{servers:n,epoch:Oe(e,"epoch",0)}}function fc(t){let e=xt(t);return{version:Oe(e,"version",1),role:Jr(e,"role",Zf),term:Oe(e,"term",0,mm),...e.pair!==
-    void 0&&{pair:de(e,"pair",Ot)},...e.migration!==void 0&&{migration:tE(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:de(e,"fo\
-    llows",Ot)},...e.verifiedIn!==void 0&&{verifiedIn:de(e,"verifiedIn",Ot)},...e.syncedAt!==void 0&&{syncedAt:Oe(e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}
-    function tE(t){let e=xt(t);return{direction:Jr(e,"direction",["from","to"]),external:de(e,"external"),id:de(e,"id",Ot),startTerm:Oe(e,"startTerm",0,mm),...e.origin!==
-    void 0&&{origin:de(e,"origin")}}}function xt(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function de(t,e,n=/^/){let r=t[e];
-    if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function Jr(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(
-    `'${e}' must be one of ${n.join(", ")}`)}function Oe(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;
-    throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var nE=3e3;function Vt(t){let e=zr(t);try{let n=Wd(e);return n&&pc(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runbook 'A da\
-    maged state file'.`)}}var Jo=class{constructor(e,n){this.context=e;this.enqueue=n;this.imports=e.settings.imports,this.stored=Vt(e.settings.dataDir)}context;enqueue;imports;stored;randomId(){
-    return(0,Sm.randomBytes)(8).toString("hex")}save(e,n){let r=zr(this.context.settings.dataDir),s=Me(e);this.enqueue(()=>um(this.context.settings.dataDir,e).then(
+    `)}function ei(t){return{status:t===void 0?200:503,body:t??"ok"}}function gm(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
+    function ti(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function vc(t,e){let n=()=>Ws(t).setTimeout(e.timeout??0);return(0,Kr.request)(
+    {host:t.host,port:t.port,...e,createConnection:n})}function vn(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(new Error(`the request to ${t.host} \
+    timed out`))),t.on("error",r).on("response",n).end(e)})}async function Sm(t,e=Number.POSITIVE_INFINITY){let n=[],r=0;for await(let s of t){if(r+=s.length,r>e)throw new Error(`the file is larger than ${e} bytes`);n.push(
+    s)}return Buffer.concat(n).toString()}async function vm(t){return Sm(await vn((0,Kr.request)(t)))}var wm=require("node:path");function bm(t,e){return Bd(Xr(t),e)}async function Rm(t,e){let n=Xr(t);await Up(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function Xr(t){return(0,wm.join)(
+    t,"incarnation.json")}var Mt=/^[\w-]{1,64}$/,pE=/^[\w.:-]{1,253}$/,Em=/^replaced-\w{1,32}\.rdb$/,fE=["loading","complete","failed"],Am=1e8,mE=2*Yr+1024;async function zr(t){let e=Buffer.
+    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>mE)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
+    parse(n)}}function Mm(t){let e=xt(t),n={id:ae(e,"id",Mt),nonce:ae(e,"nonce")},r=Qr(e,"order",["attach","record","promote","writer","allow-start","restore","repl\
+    ace"]);if(r==="writer")return{...n,order:r,writer:bc(e.writer)};if(r==="allow-start")return{...n,order:r};if(r==="restore")return{...n,order:r,source:ae(e,"sour\
+    ce"),keys:ke(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:ae(e,"file",Em);return{...n,order:r,keys:ke(e,"keys",0),file:o}}if(r==="record")return{
+    ...n,order:r,load:Om(e.load)};if(r==="promote")return{...n,order:r,offset:ke(e,"offset",0)};let s={host:ae(e,"host",pE),port:ke(e,"port",1,65535)};return{...n,order:r,
+    ...s,source:ae(e,"source"),discard:e.discard===!0}}function wc(t){let e=xt(t);return{phase:Qr(e,"phase",Qo),...e.id!==void 0&&{id:ae(e,"id",Mt)},...e.load!==void 0&&
+    {load:Om(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:ke(e,"promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:ke(e,"promotedIn",0)},...e.hasReceived===
+    !0&&{hasReceived:!0},...e.writer!==void 0&&{writer:bc(e.writer)}}}function xm(t){return{...wc(t),version:1,nonce:ae(xt(t),"nonce",Mt)}}function Om(t){let e=xt(t);
+    return{source:ae(e,"source"),state:Qr(e,"state",fE),...e.problem!==void 0&&{problem:ae(e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:ae(e,"verifiedIn",Mt)},
+    ...e.replaces!==void 0&&{replaces:hE(e.replaces)}}}function hE(t){let e=xt(t),n=e.dump===void 0?void 0:xt(e.dump);return{id:ae(e,"id",Mt),epoch:ke(e,"epoch",0),
+    ...e.keys!==void 0&&{keys:ke(e,"keys",0)},...n&&{dump:{server:ke(n,"server",0),file:ae(n,"file",Em)}},...e.writer!==void 0&&{writer:bc(e.writer)},...e.missed!==
+    void 0&&{missed:yE(e.missed)}}}function yE(t){let e=xt(t),{servers:n}=e;if(!Array.isArray(n)||!n.every(Number.isInteger))throw new Error("'servers' must list or\
+    dinals");return{servers:n,epoch:ke(e,"epoch",0)}}function bc(t){let e=xt(t);return{version:ke(e,"version",1),role:Qr(e,"role",cm),term:ke(e,"term",0,Am),...e.pair!==
+    void 0&&{pair:ae(e,"pair",Mt)},...e.migration!==void 0&&{migration:gE(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:ae(e,"fo\
+    llows",Mt)},...e.verifiedIn!==void 0&&{verifiedIn:ae(e,"verifiedIn",Mt)},...e.syncedAt!==void 0&&{syncedAt:ke(e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}
+    function gE(t){let e=xt(t);return{direction:Qr(e,"direction",["from","to"]),external:ae(e,"external"),id:ae(e,"id",Mt),startTerm:ke(e,"startTerm",0,Am),...e.origin!==
+    void 0&&{origin:ae(e,"origin")}}}function xt(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function ae(t,e,n=/^/){let r=t[e];
+    if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function Qr(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(
+    `'${e}' must be one of ${n.join(", ")}`)}function ke(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;
+    throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var SE=3e3;function qt(t){let e=Xr(t);try{let n=Hd(e);return n&&wc(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runbook 'A da\
+    maged state file'.`)}}var ni=class{constructor(e,n){this.context=e;this.enqueue=n;this.imports=e.settings.imports,this.stored=qt(e.settings.dataDir)}context;enqueue;imports;stored;randomId(){
+    return(0,km.randomBytes)(8).toString("hex")}save(e,n){let r=Xr(this.context.settings.dataDir),s=xe(e);this.enqueue(()=>bm(this.context.settings.dataDir,e).then(
     ()=>n(!0),o=>{this.context.log(W(`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(N(r)===s),1e3)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,
-    ()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r(e,s.agentPort),i=n===void 0?Ht:`${Ht}?after=${n}`,a=AbortSignal.timeout(nE),d=await gn(
-    uc(o,{path:i,signal:a}));if(d.statusCode===200)return ym((await Qr(d)).value);d.resume()}};var rE=1e3,Zo=class{constructor(e){this.context=e}context;isWriting=!1;last;update({term:e,isLeading:n,hasCaughtUp:r}){let{persistent:s,snapshots:o,dataDir:i}=this.
-    context.settings,{observed:a}=this.context,d=E(a);if(!s||o||this.isWriting||!d?.isOnDisk||!(e.isWritable?n||r:d.linkUp))return;let c=`${e.epoch} ${d.replicationId}`,
-    l=this.last?.source===c?this.last:void 0;if(l&&(a.now-l.at<rE||e.isWritable&&l.isDone))return;let u={source:c,at:a.now,isDone:!1};this.last=u,this.isWriting=!0;
-    let p=e.isWritable?To(i):this.write(e.epoch,d.replicationId);Promise.allSettled([p]).then(([{status:f}])=>{u.isDone=f==="fulfilled",this.isWriting=!1})}async write(e,n){
-    let{settings:r,transport:s}=this.context,o=await to(r.dataDir),i=z(String(await s.localServer?.replyTo(["INFO","replication","persistence"]))),{replicationId:a,
-    offset:d}=Lu(i),c=Number(i.get("aof_current_size"))+Number(i.get("aof_buffer_length"));if(a!==n||i.get("aof_rewrite_in_progress")!=="0"||Number.isNaN(c))return;
-    let l=Br(r.dataDir),u=l?.epoch!==e||l.id!==n||l.base!==o,p=l?.id===n?l.since:Date.now();(u||l.offset!==d)&&await mf(r.dataDir,{epoch:e,id:n,offset:d,since:p,base:o,
-    size:c},u)}};var sE="/etc/redis-sentinel/auth",dL=`${sE}/password`,oE="/etc/redis-sentinel/sentinel-auth",cL=`${oE}/password`;var hc="/etc/redis-sentinel/program",lL=`${hc}/backup.cjs`,uL=`${hc}/mover.cjs`,pL=`${hc}/bridge.cjs`;var ei="/data";var vm="certificate",iE="/run/redis-sentinel-exporter",fL=`${iE}/passwords.json`;var ti=8381;var wm=6380,bm=6381;var ni=["maxclients","client-output-buffer-limit","maxmemory-clients"];function Rm(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
-    return r}function ri(t){return 1.1*t+16*2**20}function ge(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));
-    return`${Number((t/1024**n).toFixed(1))} ${e[n]}`}function yc(t){return`${Math.round(t*100)}%`}function gc({usedMemory:t,maxmemory:e}){return e===0?ge(t):`${ge(
-    t)} of ${ge(e)} (${yc(t/e)})`}var si=900,Zr=1e3,Em=60,xm=.9,aE=.8,vc=.15,dE=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,cE=.05,wc=4*2**20,oi=100,lE=10,uE=14,Am=5,pE=60,Pm={
+    ()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r(e,s.agentPort),i=n===void 0?Vt:`${Vt}?after=${n}`,a=AbortSignal.timeout(SE),d=await vn(
+    vc(o,{path:i,signal:a}));if(d.statusCode===200)return xm((await zr(d)).value);d.resume()}};var vE=1e3,ri=class{constructor(e){this.context=e}context;isWriting=!1;last;update({term:e,isLeading:n,hasCaughtUp:r}){let{persistent:s,snapshots:o,dataDir:i}=this.
+    context.settings,{observed:a}=this.context,d=R(a);if(!s||o||this.isWriting||!d?.isOnDisk||!(e.isWritable?n||r:d.linkUp))return;let c=`${e.epoch} ${d.replicationId}`,
+    l=this.last?.source===c?this.last:void 0;if(l&&(a.now-l.at<vE||e.isWritable&&l.isDone))return;let u={source:c,at:a.now,isDone:!1};this.last=u,this.isWriting=!0;
+    let p=e.isWritable?No(i):this.write(e.epoch,d.replicationId);Promise.allSettled([p]).then(([{status:f}])=>{u.isDone=f==="fulfilled",this.isWriting=!1})}async write(e,n){
+    let{settings:r,transport:s}=this.context,o=await to(r.dataDir),i=X(String(await s.localServer?.replyTo(["INFO","replication","persistence"]))),{replicationId:a,
+    offset:d}=Uu(i),c=Number(i.get("aof_current_size"))+Number(i.get("aof_buffer_length"));if(a!==n||i.get("aof_rewrite_in_progress")!=="0"||Number.isNaN(c))return;
+    let l=Ur(r.dataDir),u=l?.epoch!==e||l.id!==n||l.base!==o,p=l?.id===n?l.since:Date.now();(u||l.offset!==d)&&await vf(r.dataDir,{epoch:e,id:n,offset:d,since:p,base:o,
+    size:c},u)}};var Pm={VolumeNotWritable:{finding:"error",blocksStart:!0,fix:"Give the volume's folder to that user with `chown -R` on its node, or set `pod.securityContext.ru\
+    nAsUser` to its owner if that is not root: see docs/runbooks.md#redissentinelvolumenotwritable"},VolumeTooNew:{finding:"error",blocksStart:!0,fix:"Synthesize th\
+    e manifests with the newer release of cdk8s-redis-sentinel that wrote the volume, and apply them: see docs/runbooks.md#redissentinelvolumetoonew"},VolumeShared:{
+    finding:"error",blocksStart:!0,fix:"Give each PersistentVolume its own folder: see docs/runbooks.md#redissentinelvolumeshared"},LauncherUnreachable:{finding:"er\
+    ror",blocksStart:!0,fix:"Remove `pod.runtimeClassName`, or make the runtime share the volume `run`: see docs/platforms.md#gvisor"},HelloIgnored:{finding:"error",
+    fix:"Set `engine` to a tested version: see docs/runbooks.md#redissentinelhelloignored"},HardLinksUnsupported:{finding:"warning",fix:"Use block storage instead o\
+    f a file share: see docs/runbooks.md#redissentinelhardlinksunsupported"}};var si=["maxclients","client-output-buffer-limit","maxmemory-clients"];function Im(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
+    return r}function oi(t){return 1.1*t+16*2**20}function Se(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));
+    return`${Number((t/1024**n).toFixed(1))} ${e[n]}`}function Ec(t){return`${Math.round(t*100)}%`}function Ac({usedMemory:t,maxmemory:e}){return e===0?Se(t):`${Se(
+    t)} of ${Se(e)} (${Ec(t/e)})`}var Jr=900,Zr=1e3,Tm=60,Lm=.9,wE=.8,xc=.15,bE=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,RE=.05,Oc=4*2**20,ai=100,EE=10,AE=14,_m=5,ME=60,Dm={
     VolumeNotWritable({unmet:t}){if(!t?.access)return;let{path:e,owner:n,mode:r,user:s}=t.access;return{reason:"PermissionDenied",message:`User ${s} has no permissi\
-    on to use ${e}, which belongs to ${n} and has mode ${r}.`}},VolumeShared({unmet:t}){return t?.otherOwner===void 0?void 0:{reason:"SameFolder",message:`The pod ${t.
-    otherOwner} uses the same folder as its volume. Two pods would damage each other's files.`}},LauncherUnreachable({unmet:t}){return t?.pipe===void 0?void 0:{reason:"\
-    NoPipe",message:`The agent cannot start the server or Sentinel, because the container runtime does not share the named pipe ${t.pipe}.`}},HelloIgnored({unmet:t}){
-    return t?.hello===void 0?void 0:{reason:"NotAccepted",message:`The Sentinel ${t.hello}. After a failover, it may keep sending clients to the old master.`}},VolumeFull({
-    volume:t}){return!t||t.available>=wc?void 0:{reason:"NoSpace",message:`The volume is full: ${ge(t.available)} of ${ge(t.size)} are free.`}},DiskFailed({disk:{hasFailed:t,
-    stalledSeconds:e=0}={}}){if(t)return{reason:"IOError",message:"Writes to the data volume fail."};if(!(e<lE))return{reason:"Stalled",message:`The data volume has\
-     completed no write for ${Math.round(e)} s.`}},ResidentMemoryHigh({workload:t,containerMemory:e,maxmemoryLoweredFrom:n}){if(!t||e===void 0)return;let{residentMemory:r,
-    usedMemory:s,maxmemory:o}=t,i=`The server occupies ${ge(r)} of its limit of ${ge(e)}, for ${ge(s)} of data.`;if(n!==void 0)return{reason:"MaxmemoryLowered",message:`${i}\
-     To prevent an OOM kill, the agent has lowered maxmemory from ${ge(n)} to ${ge(o)}.`};let a=Math.max(aE*e,ri(o));return r>a?{reason:"NearLimit",message:i}:void 0},
-    MemoryFull({master:t,workload:e}){if(!t||!e)return;let{oomErrors:n=1/0,refusedSubscriptions:r=1/0}=e.secondsSince;if(!(n<Em&&Mm(e))&&t.refusal?.reason!=="OOM")return;
-    let o=`Writes fail with OOM: the master uses ${gc(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}.`;return r>=Em?{reason:"OOM",message:o}:{reason:"SubscribeRef\
-    used",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and some clients find no master.`}},ClientLimitReached({master:t,workload:e}){
-    let n=t?.refusal?.reason==="MaxClients"?t.refusal:void 0;if(!e||!n&&e.clients<e.maxClients)return;let r=`The server rejects new connections: ${e.clients} of ${e.
-    maxClients} are open.`;return{reason:"MaxClients",message:n?`${r} ${n.message}`.trim():r}},AppendOnlyFails({workload:t}){if(t?.hasAofWriteFailed)return{reason:"\
-    WriteFailed",message:"The server cannot write to its append-only file."};if(t?.hasAofRewriteFailed)return{reason:"RewriteFailed",message:"The last rewrite of th\
-    e append-only file failed."}},SnapshotsFail:({workload:t})=>t?.hasSnapshotFailed?{reason:"SaveFailed",message:"The last snapshot failed."}:void 0,Fenced({isFenced:t}){
-    return t?{reason:"Isolated",message:"Writes are paused, because the master cannot reach its replicas or the Sentinels."}:void 0},WritesRefused({master:t}){if(!t)
-    return;let{replicasInSync:e,minReplicas:n,refusal:r}=t;if(e<n)return{reason:"NOREPLICAS",message:`The master refuses writes with NOREPLICAS: ${e} replicas are i\
-    n sync, and it needs ${n}.`};if(!(!r||r.reason==="OOM"||r.reason==="MaxClients"))return{reason:r.reason,message:`A test write to the master failed: ${r.message}`}},
-    WritesThrottled({replication:t}){return t?.isThrottled?{reason:"SlowReplicas",message:"The master slows its writers with pauses, because its replicas cannot kee\
-    p up."}:void 0},ReplicaLagging({replication:t}){return t?.lagging.length?{reason:"Lagging",message:`${t.lagging.map(({ordinal:n,lagMs:r})=>`Server ${n} lags by ${(r/
-    1e3).toFixed(1)} s.`).join(" ")} The limit is ${t.limitMs/1e3} s.`}:void 0},CommandRejected({rejectedCommands:t}){if(!t)return;let e=t.slice(0,Am).join(", ");return{
-    reason:"Skipped",message:`${e?`The replica has skipped ${e}, which failed there.`:"The replica has skipped a command, or its master had before its promotion."} \
-    Its data may differ from the master's.`}},AgentsUnreachable({replication:t}){return t?.serversWithoutAgent===void 0?void 0:{reason:"NoConnection",message:`No sw\
-    itchover to ${t.serversWithoutAgent} is possible, because the agents have no connection on port ${ti}.`}},FailoverImpossible({replication:t}){let e=t?.failoverObstacle;
-    return e&&{...e,message:`No failover is possible if this pod is lost. ${e.message}`}},UserChanged({changedUsers:t=[]}){return t.length===0?void 0:{reason:"Chang\
-    ed",message:`Applications may be refused, because the ACL user ${t.map(({name:n,change:r})=>`'${n}' ${r}`).join(", and ")}.`}},ClientsDisconnected({workload:t}){
-    let e=o=>t?.secondsSince[o]??1/0,n=ni.reduce((o,i)=>e(i)<e(o)?i:o);if(e(n)>si)return;let s=`The server has disconnected or rejected clients in the last ${Math.max(
-    1,Math.ceil(e(n)/60))} min because of ${n}.`;return{reason:n,message:s}},MemoryLimitLowered({memoryLimit:t}){return t?.isLowered?{reason:"Lowered",message:`The \
-    memory limit was lowered from ${ge(t.planned)} to ${ge(t.limit)}, so the next fork may be OOM-killed.`}:void 0},SettingNotRestored({settingChanges:t=[]}){let e=t.
-    filter(({isRestored:n})=>!n);return Om(e,n=>`The topology's guarantees do not apply, because a client set ${n}.`)},ClockSkew({clockAheadMs:t=0}){if(Math.abs(t)<
-    Zr)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behind","behind"],r=Math.abs(t/1e3).toFixed(1);return{reason:e,message:`The clock is ${r} s ${n} the other servers\
-    .`}},ClockStepped({clockStep:t}){if(!t||t.secondsAgo>si)return;let e=t.ms>0?"Forward":"Back",n=Math.abs(t.ms/1e3).toFixed(1);return{reason:e,message:`The node's\
-     clock has stepped ${e.toLowerCase()} by ${n} s.`}},SlowDisk({disk:{latencyMs:t=0}={}}){if(!(t<oi))return{reason:"SlowFsync",message:`The disk is slow: an fsync\
-     on the data volume takes about ${t} ms.`}},CertificateExpiring({certificate:t}){if(!t||t.days>=uE)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"E\
-    xpired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`The certificate expires in ${t.days} days, on ${e}.`}},CertificateIgnored({certificate:t}){
-    return t?.ignored===void 0?void 0:{reason:"Invalid",message:`The certificate was not replaced, because the new one in the Secret is invalid: ${t.ignored}.`}},MemoryNearLimit({
-    workload:t}){if(!(!t||t.canEvict||!Mm(t)))return{reason:"NearlyFull",message:`The server uses ${gc(t)}. At 100%, writes fail.`}},ClientsNearLimit({workload:t}){
-    if(!(!t||t.clients<=xm*t.maxClients))return{reason:"NearlyFull",message:`${t.clients} of ${t.maxClients} connections are open.`}},VolumeFilling({volume:t}){return!t||
-    t.available>=vc*t.size?void 0:{reason:"NearlyFull",message:`Only ${yc(t.available/t.size)} of the volume (${ge(t.size)}) is free.`}},OldDataKept({volume:t}){if(!t?.
-    kept)return;let{names:e,bytes:n}=t.kept,r=e.some(o=>dE.test(o));if(!r&&n<=cE*t.size)return;let s=`Copies of old data use ${ge(n)} of ${ge(t.size)} in ${ei}/redi\
-    s: ${e.join(", ")}.`;return r?{reason:"MayHoldWrites",message:`${s} They may hold writes that the master lacks.`}:{reason:"Kept",message:s}},HardLinksUnsupported({
-    unmet:t}){if(t?.linkError===void 0)return;let e=`The volume does not support hard links (${t.linkError}). The agent must copy the data files to keep them, and c\
-    annot keep them before a full sync that it has not ordered.`;return{reason:t.linkError,message:e}},DataFileIgnored({volume:t}){return t?.misplaced?.length?{reason:"\
-    Misplaced",message:`The server has not loaded ${t.misplaced.map(n=>`${ei}/${n}`).join(", ")}.`}:void 0},SettingChanged({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);
-    return Om(e,n=>`A client set ${n}. The agent has undone that.`)},ConfigurationDrift({runtimeChanges:{users:t,settings:e}={users:[],settings:[]}}){let n=[...e.map(
-    ({setting:s,found:o,expected:i})=>`${s} is ${Sc(o)} instead of ${Sc(i)} (set ${fE(s)})`),...t.map(s=>`the ACL user ${Sc(s)} was added (set auth.users)`)];if(n.length===
-    0)return;let r=n.splice(Am).length;return r>0&&n.push(`and ${r} more`),{reason:"NotInTopology",message:`A failover or restart will lose runtime changes: ${n.join(
-    ", ")}.`}}},bc=Object.keys(Pm);function Sn(t){return bc.flatMap(e=>{let n=Pm[e](t);return n?[{type:e,...n}]:[]})}function Mm({usedMemory:t,maxmemory:e}){return e>
-    0&&t>xm*e}function Om(t,e){if(t.length===0)return;let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).
-    join(" "),message:e(n.join(", and "))}}function Sc(t){return JSON.stringify(t.slice(0,pE))}function fE(t){return{maxmemory:"maxmemory","maxmemory-clients":"memo\
-    ry","client-output-buffer-limit":"memory","io-threads":"ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var mE=1e4,km=1e3,hE=250,es=500,Im=5,yE=8,gE=h({samples:[]},"the server has no volume"),SE=h({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
-    e written");function Tm(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return vE(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
-    return h({...e,finishedAt:s},"the agent has just started");if(!i){let b=s-d;if(!(b>=mE||b>=km&&Rc(t,e)))return h(e,"no test write is due");let v=n(),R=h({...e,pending:{
-    number:v,since:s}},"testing the disk"),P=Rc(t,e)?es:void 0;return{...R,orders:[{do:"probe-disk",number:v}],again:P}}let c=s-i.since,l=c>=es||void 0,u=o.get(i.number);
+    on to use ${e}, which belongs to ${n} and has mode ${r}.`}},VolumeTooNew({unmet:t}){return t?.newerFormat===void 0?void 0:{reason:"NewerFormat",message:`The vol\
+    ume has format ${t.newerFormat}, but this release only reads format ${1}. No file has been changed.`}},VolumeShared({unmet:t}){return t?.otherOwner===void 0?void 0:
+    {reason:"SameFolder",message:`The pod ${t.otherOwner} uses the same folder as its volume. Two pods would damage each other's files.`}},LauncherUnreachable({unmet:t}){
+    return t?.pipe===void 0?void 0:{reason:"NoPipe",message:`The agent cannot start the server or Sentinel, because the container runtime does not share the named p\
+    ipe ${t.pipe}.`}},HelloIgnored({unmet:t}){return t?.hello===void 0?void 0:{reason:"NotAccepted",message:`The Sentinel ${t.hello}. After a failover, it may keep \
+    sending clients to the old master.`}},VolumeFull({volume:t}){return!t||t.available>=Oc?void 0:{reason:"NoSpace",message:`The volume is full: ${Se(t.available)} \
+    of ${Se(t.size)} are free.`}},DiskFailed({disk:{hasFailed:t,stalledSeconds:e=0}={}}){if(t)return{reason:"IOError",message:"Writes to the data volume fail."};if(!(e<
+    EE))return{reason:"Stalled",message:`The data volume has completed no write for ${Math.round(e)} s.`}},ResidentMemoryHigh({workload:t,containerMemory:e,maxmemoryLoweredFrom:n}){
+    if(!t||e===void 0)return;let{residentMemory:r,usedMemory:s,maxmemory:o}=t,i=`The server occupies ${Se(r)} of its limit of ${Se(e)}, for ${Se(s)} of data.`;if(n!==
+    void 0)return{reason:"MaxmemoryLowered",message:`${i} To prevent an OOM kill, the agent has lowered maxmemory from ${Se(n)} to ${Se(o)}.`};let a=Math.max(wE*e,oi(
+    o));return r>a?{reason:"NearLimit",message:i}:void 0},MemoryFull({master:t,workload:e}){if(!t||!e)return;let{oomErrors:n=1/0,refusedSubscriptions:r=1/0}=e.secondsSince;
+    if(!(n<Tm&&Nm(e))&&t.refusal?.reason!=="OOM")return;let o=`Writes fail with OOM: the master uses ${Ac(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}.`;return r>=
+    Tm?{reason:"OOM",message:o}:{reason:"SubscribeRefused",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and some clients fi\
+    nd no master.`}},ClientLimitReached({master:t,workload:e}){let n=t?.refusal?.reason==="MaxClients"?t.refusal:void 0;if(!e||!n&&e.clients<e.maxClients)return;let r=`\
+    The server rejects new connections: ${e.clients} of ${e.maxClients} are open.`;return{reason:"MaxClients",message:n?`${r} ${n.message}`.trim():r}},AppendOnlyFails({
+    workload:t}){if(t?.hasAofWriteFailed)return{reason:"WriteFailed",message:"The server cannot write to its append-only file."};if(t?.hasAofRewriteFailed)return{reason:"\
+    RewriteFailed",message:"The last rewrite of the append-only file failed."}},SnapshotsFail:({workload:t})=>t?.hasSnapshotFailed?{reason:"SaveFailed",message:"The\
+     last snapshot failed."}:void 0,Fenced({isFenced:t}){return t?{reason:"Isolated",message:"Writes are paused, because the master cannot reach its replicas or the\
+     Sentinels."}:void 0},WritesRefused({master:t}){if(!t)return;let{replicasInSync:e,minReplicas:n,refusal:r}=t;if(e<n)return{reason:"NOREPLICAS",message:`The mast\
+    er refuses writes with NOREPLICAS: ${e} replicas are in sync, and it needs ${n}.`};if(!(!r||r.reason==="OOM"||r.reason==="MaxClients"))return{reason:r.reason,message:`\
+    A test write to the master failed: ${r.message}`}},WritesThrottled({replication:t}){return t?.isThrottled?{reason:"SlowReplicas",message:"The master slows its w\
+    riters with pauses, because its replicas cannot keep up."}:void 0},ReplicaLagging({replication:t}){return t?.lagging.length?{reason:"Lagging",message:`${t.lagging.
+    map(({ordinal:n,lagMs:r})=>`Server ${n} lags by ${(r/1e3).toFixed(1)} s.`).join(" ")} The limit is ${t.limitMs/1e3} s.`}:void 0},CommandRejected({rejectedCommands:t}){
+    if(!t)return;let e=t.slice(0,_m).join(", ");return{reason:"Skipped",message:`${e?`The replica has skipped ${e}, which failed there.`:"The replica has skipped a \
+    command, or its master had before its promotion."} Its data may differ from the master's.`}},AgentsUnreachable({replication:t}){return t?.serversWithoutAgent===
+    void 0?void 0:{reason:"NoConnection",message:`No switchover to ${t.serversWithoutAgent} is possible, because the agents have no connection on port ${js}.`}},FailoverImpossible({
+    replication:t}){let e=t?.failoverObstacle;return e&&{...e,message:`No failover is possible if this pod is lost. ${e.message}`}},UserChanged({changedUsers:t=[]}){
+    return t.length===0?void 0:{reason:"Changed",message:`Applications may be refused, because the ACL user ${t.map(({name:n,change:r})=>`'${n}' ${r}`).join(", and ")}\
+    .`}},ClientsDisconnected({workload:t,gatewayRefusedSecondsAgo:e=1/0}){if(e<=Jr)return{reason:"gateway-limit",message:`The gateway has refused clients in the las\
+    t ${Math.max(1,Math.ceil(e/60))} min. Raise resources.gateway.memory.`};let n=i=>t?.secondsSince[i]??1/0,r=si.reduce((i,a)=>n(a)<n(i)?a:i);if(n(r)>Jr)return;let o=`\
+    The server has disconnected or rejected clients in the last ${Math.max(1,Math.ceil(n(r)/60))} min because of ${r}.`;return{reason:r,message:o}},MemoryLimitLowered({
+    memoryLimit:t}){return t?.isLowered?{reason:"Lowered",message:`The memory limit was lowered from ${Se(t.planned)} to ${Se(t.limit)}, so the next fork may be OOM\
+    -killed.`}:void 0},SettingNotRestored({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>!n);return Cm(e,n=>`The topology's guarantees do not apply, becaus\
+    e a client set ${n}.`)},ClockSkew({clockAheadMs:t=0}){if(Math.abs(t)<Zr)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behind","behind"],r=Math.abs(t/1e3).toFixed(1);
+    return{reason:e,message:`The clock is ${r} s ${n} the other servers.`}},ClockStepped({clockStep:t}){if(!t||t.secondsAgo>Jr)return;let e=t.ms>0?"Forward":"Back",
+    n=Math.abs(t.ms/1e3).toFixed(1);return{reason:e,message:`The node's clock has stepped ${e.toLowerCase()} by ${n} s.`}},SlowDisk({disk:{latencyMs:t=0}={}}){if(!(t<
+    ai))return{reason:"SlowFsync",message:`The disk is slow: an fsync on the data volume takes about ${t} ms.`}},CertificateExpiring({certificate:t}){if(!t||t.days>=
+    AE)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"Expired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`The certificate \
+    expires in ${t.days} days, on ${e}.`}},CertificateIgnored({certificate:t}){return t?.ignored===void 0?void 0:{reason:"Invalid",message:`The certificate was not \
+    replaced, because the new one in the Secret is invalid: ${t.ignored}.`}},MemoryNearLimit({workload:t}){if(!(!t||t.canEvict||!Nm(t)))return{reason:"NearlyFull",message:`\
+    The server uses ${Ac(t)}. At 100%, writes fail.`}},ClientsNearLimit({workload:t}){if(!(!t||t.clients<=Lm*t.maxClients))return{reason:"NearlyFull",message:`${t.clients}\
+     of ${t.maxClients} connections are open.`}},VolumeFilling({volume:t}){return!t||t.available>=xc*t.size?void 0:{reason:"NearlyFull",message:`Only ${Ec(t.available/
+    t.size)} of the volume (${Se(t.size)}) is free.`}},OldDataKept({volume:t}){if(!t?.kept)return;let{names:e,bytes:n}=t.kept,r=e.some(o=>bE.test(o));if(!r&&n<=RE*t.
+    size)return;let s=`Copies of old data use ${Se(n)} of ${Se(t.size)} in ${Qs}/redis: ${e.join(", ")}.`;return r?{reason:"MayHoldWrites",message:`${s} They may ho\
+    ld writes that the master lacks.`}:{reason:"Kept",message:s}},HardLinksUnsupported({unmet:t}){if(t?.linkError===void 0)return;let e=`The volume does not support\
+     hard links (${t.linkError}). The agent must copy the data files to keep them, and cannot keep them before a full sync that it has not ordered.`;return{reason:t.
+    linkError,message:e}},DataFileIgnored({volume:t}){return t?.misplaced?.length?{reason:"Misplaced",message:`The server has not loaded ${t.misplaced.map(n=>`${Qs}\
+    /${n}`).join(", ")}.`}:void 0},SettingChanged({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);return Cm(e,n=>`A client set ${n}. The agent has undone\
+     that.`)},ConfigurationDrift({runtimeChanges:{users:t,settings:e}={users:[],settings:[]}}){let n=[...e.map(({setting:s,found:o,expected:i})=>`${s} is ${Mc(o)} i\
+    nstead of ${Mc(i)} (set ${xE(s)})`),...t.map(s=>`the ACL user ${Mc(s)} was added (set auth.users)`)];if(n.length===0)return;let r=n.splice(_m).length;return r>0&&
+    n.push(`and ${r} more`),{reason:"NotInTopology",message:`A failover or restart will lose runtime changes: ${n.join(", ")}.`}}},kc=Object.keys(Dm);function Ot(t){
+    return kc.flatMap(e=>{let n=Dm[e](t);return n?[{type:e,...n}]:[]})}function Nm({usedMemory:t,maxmemory:e}){return e>0&&t>Lm*e}function Cm(t,e){if(t.length===0)return;
+    let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).join(" "),message:e(n.join(", and "))}}function Mc(t){
+    return JSON.stringify(t.slice(0,ME))}function xE(t){return{maxmemory:"maxmemory","maxmemory-clients":"memory","client-output-buffer-limit":"memory","io-threads":"\
+    ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var OE=1e4,Fm=1e3,kE=250,es=500,jm=5,PE=8,IE=h({samples:[]},"the server has no volume"),TE=h({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
+    e written");function $m(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return _E(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
+    return h({...e,finishedAt:s},"the agent has just started");if(!i){let w=s-d;if(!(w>=OE||w>=Fm&&Pc(t,e)))return h(e,"no test write is due");let b=n(),E=h({...e,pending:{
+    number:b,since:s}},"testing the disk"),_=Pc(t,e)?es:void 0;return{...E,orders:[{do:"probe-disk",number:b}],again:_}}let c=s-i.since,l=c>=es||void 0,u=o.get(i.number);
     if(u===void 0)return l?h(a.isStalled?e:{...e,health:{...a,isStalled:l}},"the disk is stalled"):{...h(e,"testing the disk"),again:es-c};let p=[c,...e.samples].slice(
-    0,Im),f=u==="failed"||void 0,m={latencyMs:wE(p),isStalled:l,hasFailed:f,isFull:u==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(m)===
-    JSON.stringify(a);return{...h({finishedAt:s,samples:p,health:S?a:m},"the disk was tested"),log:y}}function vE({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
-    if(n)return SE;if(!e)return gE;let s=t-r>=es?{latencyMs:0,isStalled:!0}:void 0;return{...h({samples:[],savingSince:r,health:s},"writing the record"),again:es}}function _m(t,e){
-    return!t.plan.persistent||!(e.pending||Rc(t,e))}function Rc(t,{samples:e,health:n}){let{now:r,confirmPendingSince:s=r,agents:o}=t;if(e.length===0)return!0;let i=Math.
-    min(C(t)?.pendingSince??r,s);if(r-i>=hE||n?.hasFailed||n?.isFull||(E(t)?.linkDownMs??0)>km)return!0;for(let{report:a}of o.values())if(a.disk?.isStalled||vn(a))return!0;
-    return Math.max(n?.latencyMs??0,...e)>=oi}function wE(t){let e=t.toSorted((n,r)=>r-n)[Im>>1]??0;return e<yE?0:Number(e.toPrecision(1))}function vn({disk:t}){return t!==
-    void 0&&t.latencyMs>=oi}function ie({disk:t}){return!!(t?.hasFailed||t?.isStalled)}function Kn(t,e){let n=[e,..._(t)].filter(s=>s?.disk?.isStalled),{length:r}=t.
-    plan.servers;return n.length>1&&n.some(s=>s?.isLeading)&&r-n.length<x(r)}var bE=6e4,Nm={first:3e5,max:864e5};function Cm(t,e,n){let[r,s]=[E(t)?.engine,j(t,e.master)?.engine];return r!==void 0&&s!==void 0?r===s:n===e.epoch}function Lm(t,e,n,r){
-    let s=EE(t,e,n),i=s.rejectedAt!==void 0&&e.rejectedAt===void 0&&t.plan.persistent?[{do:"set-fact",fact:"skipped",holds:!0}]:[];return{...RE(t,s,n,r),orders:i}}function RE(t,e,n,r){
-    let{repair:s}=e,o=n?.isLeading&&AE(t,n,r)?ME(t):[];if(s?.ordinal!==void 0){let d=o.includes(s.ordinal)?s:{...s,ordinal:void 0};return h({...e,repair:d},`repairi\
-    ng server ${s.ordinal}`)}let[i]=o;if(i===void 0||s&&t.now-s.at<s.delayMs)return h(e,"no repair is due");let a=s?Math.min(2*s.delayMs,Nm.max):Nm.first;return{...h(
-    {...e,repair:{ordinal:i,at:t.now,delayMs:a}},`repairing server ${i}`),log:[g("repair-ordered",{replica:D(t,i)})]}}function EE(t,e,n){let{now:r,server:s,epochRecord:o,
-    plan:i}=t,d=(e.run??s.run)===s.run?{...e,run:s.run}:{run:s.run,repair:e.repair},c=E(t);if(c?.rejections===void 0)return d;let l={...d,count:c.rejections};if(c.role===
-    "master"){let f=y=>y.hasCaughtUp&&y.term.epoch===n?.term.epoch&&!y.skipped;return n?.isLeading&&_(t).filter(f).length>=i.servers.length-1?{...l,rejectedAt:void 0}:
+    0,jm),f=u==="failed"||void 0,m={latencyMs:NE(p),isStalled:l,hasFailed:f,isFull:u==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(m)===
+    JSON.stringify(a);return{...h({finishedAt:s,samples:p,health:S?a:m},"the disk was tested"),log:y}}function _E({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
+    if(n)return TE;if(!e)return IE;let s=t-r>=es?{latencyMs:0,isStalled:!0}:void 0;return{...h({samples:[],savingSince:r,health:s},"writing the record"),again:es}}function Wm(t,e){
+    return!t.plan.persistent||!(e.pending||Pc(t,e))}function Pc(t,{samples:e,health:n}){let{now:r,confirmPendingSince:s=r,agents:o}=t;if(e.length===0)return!0;let i=Math.
+    min(C(t)?.pendingSince??r,s);if(r-i>=kE||n?.hasFailed||n?.isFull||(R(t)?.linkDownMs??0)>Fm)return!0;for(let{report:a}of o.values())if(a.disk?.isStalled||wn(a))return!0;
+    return Math.max(n?.latencyMs??0,...e)>=ai}function NE(t){let e=t.toSorted((n,r)=>r-n)[jm>>1]??0;return e<PE?0:Number(e.toPrecision(1))}function wn({disk:t}){return t!==
+    void 0&&t.latencyMs>=ai}function oe({disk:t}){return!!(t?.hasFailed||t?.isStalled)}function Kn(t,e){let n=[e,...T(t)].filter(s=>s?.disk?.isStalled),{length:r}=t.
+    plan.servers;return n.length>1&&n.some(s=>s?.isLeading)&&r-n.length<O(r)}var CE=6e4,Um={first:3e5,max:864e5};function Bm(t,e,n){let[r,s]=[R(t)?.engine,j(t,e.master)?.engine];return r!==void 0&&s!==void 0?r===s:n===e.epoch}function Hm(t,e,n,r){
+    let s=DE(t,e,n),i=s.rejectedAt!==void 0&&e.rejectedAt===void 0&&t.plan.persistent?[{do:"set-fact",fact:"skipped",holds:!0}]:[];return{...LE(t,s,n,r),orders:i}}function LE(t,e,n,r){
+    let{repair:s}=e,o=n?.isLeading&&FE(t,n,r)?jE(t):[];if(s?.ordinal!==void 0){let d=o.includes(s.ordinal)?s:{...s,ordinal:void 0};return h({...e,repair:d},`repairi\
+    ng server ${s.ordinal}`)}let[i]=o;if(i===void 0||s&&t.now-s.at<s.delayMs)return h(e,"no repair is due");let a=s?Math.min(2*s.delayMs,Um.max):Um.first;return{...h(
+    {...e,repair:{ordinal:i,at:t.now,delayMs:a}},`repairing server ${i}`),log:[g("repair-ordered",{replica:D(t,i)})]}}function DE(t,e,n){let{now:r,server:s,epochRecord:o,
+    plan:i}=t,d=(e.run??s.run)===s.run?{...e,run:s.run}:{run:s.run,repair:e.repair},c=R(t);if(c?.rejections===void 0)return d;let l={...d,count:c.rejections};if(c.role===
+    "master"){let f=y=>y.hasCaughtUp&&y.term.epoch===n?.term.epoch&&!y.skipped;return n?.isLeading&&T(t).filter(f).length>=i.servers.length-1?{...l,rejectedAt:void 0}:
     l}return c.loading||c.streamOffset===void 0?{...l,rejectedAt:void 0}:c.rejections>(d.count??0)?{...l,rejectedAt:r}:j(t,o?.term.master)?.skipped!==void 0&&c.linkUp&&
-    c.previousEnd!==void 0?{...l,rejectedAt:l.rejectedAt??r}:l}function Dm({count:t=0,rejectedAt:e},n){return n.role==="replica"&&!n.loading&&n.streamOffset!==void 0&&
-    (e!==void 0||(n.rejections??0)>t)}function AE(t,e,n){let{servers:r,minReplicas:s}=t.plan,o=_(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.server==="running"&&!ie(a)),
-    i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&e.canServe&&i&&o.length>=Math.max(r.length-1,s+1)}function ME(t){return _(t).flatMap(
-    ({ordinal:e,skipped:n})=>n==="earlier"?[e]:[])}function Fm(t,{rejectedAt:e,repair:n}){let r=e!==void 0&&t.now-e<bE;return{engine:E(t)?.engine,skipped:e===void 0?
-    void 0:r?"recently":"earlier",repairs:n?.ordinal}}function jm(t,e){let n=j(t,e?.term.master);return e?.skipped==="earlier"&&e.hasCaughtUp&&n?.isLeading===!0&&n.
-    repairs===e.ordinal}var $m=2e3,OE=0,xE="none",ii=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
-    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(OE,xE,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
+    c.previousEnd!==void 0?{...l,rejectedAt:l.rejectedAt??r}:l}function Vm({count:t=0,rejectedAt:e},n){return n.role==="replica"&&!n.loading&&n.streamOffset!==void 0&&
+    (e!==void 0||(n.rejections??0)>t)}function FE(t,e,n){let{servers:r,minReplicas:s}=t.plan,o=T(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.server==="running"&&!oe(a)),
+    i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&e.canServe&&i&&o.length>=Math.max(r.length-1,s+1)}function jE(t){return T(t).flatMap(
+    ({ordinal:e,skipped:n})=>n==="earlier"?[e]:[])}function qm(t,{rejectedAt:e,repair:n}){let r=e!==void 0&&t.now-e<CE;return{engine:R(t)?.engine,skipped:e===void 0?
+    void 0:r?"recently":"earlier",repairs:n?.ordinal}}function Gm(t,e){let n=j(t,e?.term.master);return e?.skipped==="earlier"&&e.hasCaughtUp&&n?.isLeading===!0&&n.
+    repairs===e.ordinal}var Ym=2e3,$E=0,WE="none",di=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
+    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader($E,WE,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
     sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s;this.sendHello(i,a,e,n)}}setDownAfter(e){let{settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,
     "down-after-milliseconds",String(e)];this.sentinels.link(r.nearest)?.request(s)}claimRestart(e){this.sentinels.link(this.context.plan.nearest)?.request(["CLIENT",
-    "SETNAME",e?_d:""])}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>Y(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","\
-    SET","sentinel-pass",o(s.used)],a=["SENTINEL","SET",e.masterName,"auth-pass",o(r.used)];this.sentinels.link(n.nearest)?.runAll([i,a])}askForLeader(e,n,r){let{settings:s,
-    plan:o,changed:i}=this.context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=async u=>{let p=["SENTINEL","IS-MASTER-D\
-    OWN-BY-ADDR",c,String(u),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,$m),[,m,y]=f&&K(f)?f:[];if(m==="*"&&u===wm)return l(s.redisPort);let S=this.seen.
-    get(a);S&&typeof m=="string"&&(S.vote={order:r,leader:m,epoch:Number(y)}),i()};l(this.sentinels.reportedBy(a).port||s.redisPort)}}async sendHello(e,n,r,s){let{settings:o,
-    plan:i,memberNames:a}=this.context,{masterName:d,redisPort:c,sentinelPort:l,tls:u}=o,p=this.sentinels.link(e),f=u?.transition&&await p?.replyTo(["SENTINEL","GET\
-    -MASTER-ADDR-BY-NAME",d]),m=$n(f??null)?.host??this.sentinels.reportedBy(e).master,b=[...[a.like(m,i.sentinels[n]),l,i.sentinelIds[n],s],d,a.like(m,r),c,s].join(
-    ",");await p?.request(["PUBLISH","__sentinel__:hello",b],$m)}};var ui=require("node:path");var Wm="counted-keys";function Xn(t,e){return t.startsWith(`${e}-`)}var Um={writing:2,idle:12};function Bm(t,e,n,r){let{position:s,received:o,snapshot:i}=t.data,a=s.epoch>0&&s.epoch<e.term.epoch?Ym(e):e.term,d=r&&r.term.epoch>=s.
+    "SETNAME",e?Ld:""])}reconnect(){let{settings:e,plan:n,passwords:r}=this.context;this.sentinels.link(n.nearest)?.runAll(Ic(e.masterName,r.used))}askForLeader(e,n,r){
+    let{settings:s,plan:o,changed:i}=this.context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=this.sentinels.reportedBy(
+    a).port||s.redisPort;(async()=>{let p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",c,String(l),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,Ym),[,m,y]=f&&K(f)?
+    f:[],S=this.seen.get(a);S&&typeof m=="string"&&(S.vote={order:r,leader:m,epoch:Number(y)}),i()})()}}async sendHello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.
+    context,{masterName:d,redisPort:c,sentinelPort:l,tls:u}=o,p=this.sentinels.link(e),f=u?.transition&&await p?.replyTo(["SENTINEL","GET-MASTER-ADDR-BY-NAME",d]),m=jn(
+    f??null)?.host??this.sentinels.reportedBy(e).master,w=[...[a.like(m,i.sentinels[n]),l,i.sentinelIds[n],s],d,a.like(m,r),c,s].join(",");await p?.request(["PUBLIS\
+    H","__sentinel__:hello",w],Ym)}};function Ic(t,e){let n=de(e,"sentinel");return[["SENTINEL","CONFIG","SET","sentinel-pass",n],["SENTINEL","SET",t,"auth-pass",n]]}var fi=require("node:path");var Km="counted-keys";function Xn(t,e){return t.startsWith(`${e}-`)}var Xm={writing:2,idle:12};function zm(t,e,n,r){let{position:s,received:o,snapshot:i}=t.data,a=s.epoch>0&&s.epoch<e.term.epoch?th(e):e.term,d=r&&r.term.epoch>=s.
     epoch?r.term:a,l=n&&i&&i.replicationId===r?.stream?.id?{epoch:d.epoch,id:i.replicationId,offset:i.offset}:void 0,u=d.isWritable?l:o,p=r?.incarnation??t.incarnation?.
-    record?.id,f=d===r?.term?r.isSealed:void 0;return{term:d,incarnation:p,stream:u,expectsSync:!l,isExpendable:r?.isExpendable,isSealed:f}}function Hm(t,e,n,r){let{
+    record?.id,f=d===r?.term?r.isSealed:void 0;return{term:d,incarnation:p,stream:u,expectsSync:!l,isExpendable:r?.isExpendable,isSealed:f}}function Qm(t,e,n,r){let{
     term:s}=e,{id:o,load:i}=t.incarnation?.record??{},a={epoch:s.epoch,id:n.replicationId,offset:n.streamOffset??0},d=n.role==="master"||n.streamOffset!==void 0?a:r?.
-    stream;if(!Ec(t,e,n)){let f=ho(ai(t,s)??s,n.replicationId),m=n.role==="replica"&&f<1/0&&(n.streamOffset??1/0)<=f;return{term:Ym(e),...r,stream:d,...m&&{isSealed:m}}}
+    stream;if(!Tc(t,e,n)){let f=ho(ci(t,s)??s,n.replicationId),m=n.role==="replica"&&f<1/0&&(n.streamOffset??1/0)<=f;return{term:th(e),...r,stream:d,...m&&{isSealed:m}}}
     let c=d??a,u=!(r!==void 0&&r.stream?.id===c.id&&!r.isExpendable)&&(i?.state??"complete")!=="complete",p=!s.isWritable&&(u||n.keys===0);return{term:s,incarnation:o,
-    stream:c,isExpendable:p}}function Ec(t,{term:e,joinedWith:n},r){return e.master!==t.plan.ordinal?r.linkUp&&r.master===D(t,e.master):n?.run===t.server.run&&(r.role===
-    "master"||!e.isWritable)}function Vm(t,e){return!t.expectsSync&&(ts(t,e)||e.role==="master"&&e.previousEnd===void 0)}function qm(t,e){return e.role==="replica"&&
-    e.streamOffset!==void 0&&!ts(t,e)}function ts({stream:t},{replicationId:e,streamOffset:n=0,previousId:r}){return!!t&&(e===t.id&&n>=t.offset||r===t.id)}function Gm(t,e,n,r,s){
+    stream:c,isExpendable:p}}function Tc(t,{term:e,joinedWith:n},r){return e.master!==t.plan.ordinal?r.linkUp&&r.master===D(t,e.master):n?.run===t.server.run&&(r.role===
+    "master"||!e.isWritable)}function Jm(t,e){return!t.expectsSync&&(ts(t,e)||e.role==="master"&&e.previousEnd===void 0)}function Zm(t,e){return e.role==="replica"&&
+    e.streamOffset!==void 0&&!ts(t,e)}function ts({stream:t},{replicationId:e,streamOffset:n=0,previousId:r}){return!!t&&(e===t.id&&n>=t.offset||r===t.id)}function eh(t,e,n,r,s){
     let{plan:o,epochRecord:i}=t,{term:a,stream:d}=r;if(r.isExpendable||ts(r,n)||s.snapshot?.replicationId===n.replicationId&&s.snapshot.offset<=(n.streamOffset??-1))
     return!0;if(e.epoch===a.epoch&&(a.master===o.ordinal||a.isWritable&&d)||!i||a.isWritable&&s.position.epoch>a.epoch)return!1;let c=a.isWritable||!d?void 0:{...d,
-    since:0},l=ze({...t,data:{there:!0,position:s.position,received:c}}),u=Xe({...i,term:a},o.ordinal,l),{markedWritesEnd:p,unmarkedSeconds:f=0}=s,m=f<=Um.writing?p:
-    void 0,y=s.position.epoch===a.epoch?m:u.estimate,S=a.isWritable?o.strict:!e.isWritable;if(a.isWritable&&!S&&e.epoch!==a.epoch&&f>Um.idle)return!1;let b=u.wasMaster||
-    s.isIdle?y:void 0,A=u.wasMaster&&S?0:b,{id:v,offset:R}=d??{};return mo({term:a,position:u,streamId:v,seenOffset:R,neededOffset:A,isSealed:r.isSealed},e)}function ai({
+    since:0},l=Qe({...t,data:{there:!0,position:s.position,received:c}}),u=Xe({...i,term:a},o.ordinal,l),{markedWritesEnd:p,unmarkedSeconds:f=0}=s,m=f<=Xm.writing?p:
+    void 0,y=s.position.epoch===a.epoch?m:u.estimate,S=a.isWritable?o.strict:!e.isWritable;if(a.isWritable&&!S&&e.epoch!==a.epoch&&f>Xm.idle)return!1;let w=u.wasMaster||
+    s.isIdle?y:void 0,A=u.wasMaster&&S?0:w,{id:b,offset:E}=d??{};return mo({term:a,position:u,streamId:b,seenOffset:E,neededOffset:A,isSealed:r.isSealed},e)}function ci({
     plan:t,agents:e},n){if(n.ancestry||n.master===t.ordinal)return n;let r=e.get(n.master??-1)?.report.term;return r?.epoch===n.epoch&&r.master===n.master?r:void 0}
-    function Ym({term:t}){return{...t,master:void 0}}var pt=require("node:fs/promises"),ns=require("node:path");var PE=24*3600*1e3,kE=6e4,IE=2,TE=/\.(rdb|aof)$|^appendonlydir$/,di=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
-    measure(),this.measuring}async measure(){let e=await(0,pt.statfs)(this.folder).catch(()=>{}),n=(0,ns.join)(this.folder,"redis"),r=(await zn(n)).filter(({name:i,
-    ageMs:a})=>Xn(i,"uncompared")?a>kE:!Xn(i,"covered")).map(({name:i})=>i),s={names:r,bytes:await rs(n,r)},o=(await(0,pt.readdir)(this.folder).catch(()=>[])).filter(
-    i=>TE.test(i));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:s,misplaced:o},this.measuring=void 0}};async function zn(t){let e=(await(0,pt.readdir)(
-    t).catch(()=>[])).filter(r=>Qd.test(r)).sort(),n=r=>(0,pt.lstat)((0,ns.join)(t,r)).then(({ctimeMs:s})=>s,Date.now);return Promise.all(e.map(async r=>({name:r,ageMs:Date.
-    now()-await n(r)})))}async function Ac(t,e=0){let n=await le(t),r=(IE+e)*(n?await rs(n.path,[""]):0),{bsize:s,blocks:o,bavail:i}=await(0,pt.statfs)(t);return i*
-    s-r>=vc*o*s}async function Km(t,e){let n=(await zn((0,ns.join)(t,"redis"))).filter(({name:r})=>Xn(r,"covered"));for(let{name:r,ageMs:s}of n.sort((o,i)=>i.ageMs-
-    o.ageMs)){let o=s>=PE;if(!o&&await Ac(t))return!0;await At(t,r),e(g("files-deleted",{folder:r,reason:o?"expired":"low-disk-space"}))}return!1}async function rs(t,e){
-    let n=0;for(let r of e){let s=(0,ns.join)(t,r),o=await(0,pt.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await rs(s,await(0,pt.readdir)(s).catch(()=>[])):o?.size??
-    0}return n}var ci=require("node:path");var Mc="held",li=class{constructor(e){this.dataDir=e;this.folder=(0,ci.join)(e,"redis",Mc),this.notePath=`${this.folder}.json`}dataDir;folder;notePath;get source(){
-    return w.existsSync(this.folder)?Vn(this.folder):void 0}get isAof(){return this.source?.format==="append-only"}async currentVersion(){return un(await le(this.dataDir))}heldVersion(){
-    return un(this.source)}async areComplete(){let[e,n]=[this.source,await le(this.dataDir)];return!!e&&!!n&&await je(e)===await je(n)}async areReplaced(){let[e,n]=[
-    this.source,await le(this.dataDir)];return e?e.format!==n?.format?!0:e.format==="snapshot"?await un(e)!==await un(n):(await vt(e.path)).base!==(await vt(n.path)).
-    base:!1}async hold(e,n){let r=await le(this.dataDir);r&&await Jd(r,this.folder,e,n)}async release(){this.source&&await At(this.dataDir,Mc)}async keep(e){for(let n of await w.
-    readdir(this.folder))await Ut((0,ci.join)(this.folder,n));w.existsSync(this.notePath)&&await w.rename(this.notePath,(0,ci.join)(this.folder,Po)),await Ur(this.dataDir,
-    Mc,e)}readNote(){return Te(he(this.notePath))}async writeNote(e){let n=await w.open(this.notePath,"w",tt);await n.writeFile(Me(e)).finally(()=>n.close())}};var _E=6e4,NE=500,CE=1e3,pi=class{constructor(e){this.props=e;this.held=new li(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
+    function th({term:t}){return{...t,master:void 0}}var ut=require("node:fs/promises"),ns=require("node:path");var UE=24*3600*1e3,BE=6e4,HE=2,VE=/\.(rdb|aof)$|^appendonlydir$/,li=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
+    measure(),this.measuring}async measure(){let e=await(0,ut.statfs)(this.folder).catch(()=>{}),n=(0,ns.join)(this.folder,"redis"),r=(await zn(n)).filter(({name:i,
+    ageMs:a})=>Xn(i,"uncompared")?a>BE:!Xn(i,"covered")).map(({name:i})=>i),s={names:r,bytes:await rs(n,r)},o=(await(0,ut.readdir)(this.folder).catch(()=>[])).filter(
+    i=>VE.test(i));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:s,misplaced:o},this.measuring=void 0}};async function zn(t){let e=(await(0,ut.readdir)(
+    t).catch(()=>[])).filter(r=>ec.test(r)).sort(),n=r=>(0,ut.lstat)((0,ns.join)(t,r)).then(({ctimeMs:s})=>s,Date.now);return Promise.all(e.map(async r=>({name:r,ageMs:Date.
+    now()-await n(r)})))}async function _c(t,e=0){let n=await ue(t),r=(HE+e)*(n?await rs(n.path,[""]):0),{bsize:s,blocks:o,bavail:i}=await(0,ut.statfs)(t);return i*
+    s-r>=xc*o*s}async function nh(t,e){let n=(await zn((0,ns.join)(t,"redis"))).filter(({name:r})=>Xn(r,"covered"));for(let{name:r,ageMs:s}of n.sort((o,i)=>i.ageMs-
+    o.ageMs)){let o=s>=UE;if(!o&&await _c(t))return!0;await Rt(t,r),e(g("files-deleted",{folder:r,reason:o?"expired":"low-disk-space"}))}return!1}async function rs(t,e){
+    let n=0;for(let r of e){let s=(0,ns.join)(t,r),o=await(0,ut.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await rs(s,await(0,ut.readdir)(s).catch(()=>[])):o?.size??
+    0}return n}var ui=require("node:path");var Nc="held",pi=class{constructor(e){this.dataDir=e;this.folder=(0,ui.join)(e,"redis",Nc),this.notePath=`${this.folder}.json`}dataDir;folder;notePath;get source(){
+    return v.existsSync(this.folder)?Vn(this.folder):void 0}get isAof(){return this.source?.format==="append-only"}async currentVersion(){return fn(await ue(this.dataDir))}heldVersion(){
+    return fn(this.source)}async areComplete(){let[e,n]=[this.source,await ue(this.dataDir)];return!!e&&!!n&&await We(e)===await We(n)}async areReplaced(){let[e,n]=[
+    this.source,await ue(this.dataDir)];return e?e.format!==n?.format?!0:e.format==="snapshot"?await fn(e)!==await fn(n):(await gt(e.path)).base!==(await gt(n.path)).
+    base:!1}async hold(e,n){let r=await ue(this.dataDir);r&&await tc(r,this.folder,e,n)}async release(){this.source&&await Rt(this.dataDir,Nc)}async keep(e){for(let n of await v.
+    readdir(this.folder))await Bt((0,ui.join)(this.folder,n));v.existsSync(this.notePath)&&await v.rename(this.notePath,(0,ui.join)(this.folder,Io)),await Wr(this.dataDir,
+    Nc,e)}readNote(){return Ce(ye(this.notePath))}async writeNote(e){let n=await v.open(this.notePath,"w",rt);await n.writeFile(xe(e)).finally(()=>n.close())}};var qE=6e4,GE=500,YE=1e3,mi=class{constructor(e){this.props=e;this.held=new pi(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
     let{held:r,props:s}=this,o=s.observed(),{epochRecord:i,plan:a,agents:d}=o;return!a.persistent||!i?n():this.inTurn(async()=>{let c=r.readNote();await r.areReplaced()&&
-    await(await this.isLastSnapshotOf(c)?r.release():this.keepHeld());let l=await n();if(await r.release(),this.note=lt(o)?Bm(o,i,e==="snapshot",c):void 0,!this.note)
-    return l;let u=[...d.values()].find(({report:y})=>y.isLeading)?.report.term,p=Xe({...i,term:this.note.term},a.ordinal,ze(o)),f=!s.isChosen()&&!this.isInherited(
-    this.note.term,p,u),m=f||!s.isChosen()&&await Ac(s.dataDir,1);return await r.writeNote(this.note).then(()=>r.hold(m)).catch(y=>f&&xc(y)),l})}async beforeRecord({
+    await(await this.isLastSnapshotOf(c)?r.release():this.keepHeld());let l=await n();if(await r.release(),this.note=ct(o)?zm(o,i,e==="snapshot",c):void 0,!this.note)
+    return l;let u=[...d.values()].find(({report:y})=>y.isLeading)?.report.term,p=Xe({...i,term:this.note.term},a.ordinal,Qe(o)),f=!s.isChosen()&&!this.isInherited(
+    this.note.term,p,u),m=f||!s.isChosen()&&await _c(s.dataDir,1);return await r.writeNote(this.note).then(()=>r.hold(m)).catch(y=>f&&Lc(y)),l})}async beforeRecord({
     term:e,joinedWith:n}){let{held:r,props:s}=this,o=s.observed(),{plan:i,epochRecord:a}=o;if(!i.persistent||!a||e===a.term||(e.master??i.ordinal)===i.ordinal||!n||
-    n.position.epoch===0)return;let{position:d}=n;d.stream&&!this.isInherited(a.term,d,ai(o,e))?await this.holdAllWrites():await r.currentVersion()!==await r.heldVersion()&&
-    await this.refresh()}async refresh(){await Promise.allSettled([this.inTurn(()=>this.holdCurrentFiles())])}async beforeDiscard(){let e=this.props.observed();if(!lt(
-    e))return;let n=`replaced-in-epoch-${e.epochRecord?.promised.epoch}`,r=await Hn(this.props.dataDir,n).catch(xc);r&&this.props.log(g("files-kept",{folder:r}))}async beforeImport(){
-    let{server:e,observed:n}=this.props,{plan:r,incarnation:s}=n();if(r.persistent&&Oc(await e.info())&&await this.holdAllWrites(),n().incarnation?.pending!==s?.pending)
-    throw new Error("the feeder's order has timed out")}allowReplacement(){let e=E(this.props.observed());this.discardedId=e?.streamOffset===void 0&&this.note?.stream?.
+    n.position.epoch===0)return;let{position:d}=n;d.stream&&!this.isInherited(a.term,d,ci(o,e))?await this.holdAllWrites():await r.currentVersion()!==await r.heldVersion()&&
+    await this.refresh()}async refresh(){await Promise.allSettled([this.inTurn(()=>this.holdCurrentFiles())])}async beforeDiscard(){let e=this.props.observed();if(!ct(
+    e))return;let n=`replaced-in-epoch-${e.epochRecord?.promised.epoch}`,r=await Hn(this.props.dataDir,n).catch(Lc);r&&this.props.log(g("files-kept",{folder:r}))}async beforeImport(){
+    let{server:e,observed:n}=this.props,{plan:r,incarnation:s}=n();if(r.persistent&&Cc(await e.info())&&await this.holdAllWrites(),n().incarnation?.pending!==s?.pending)
+    throw new Error("the feeder's order has timed out")}allowReplacement(){let e=R(this.props.observed());this.discardedId=e?.streamOffset===void 0&&this.note?.stream?.
     id||e?.replicationId}review(){let e=this.props.observed(),{now:n,plan:r,epochRecord:s}=e;if(!r.persistent||!s)return;n>=this.copiesDueAt&&!this.isCheckingCopies&&
-    this.checkCopies(n);let o=E(e);if(o?.syncing&&this.note&&(this.note={...this.note,expectsSync:!0}),this.holding||!o||!Oc(o))return;let{replicationId:i,streamOffset:a=0}=o,
+    this.checkCopies(n);let o=R(e);if(o?.syncing&&this.note&&(this.note={...this.note,expectsSync:!0}),this.holding||!o||!Cc(o))return;let{replicationId:i,streamOffset:a=0}=o,
     d=[e.server.run,s.term.epoch,i,o.keys===0,e.incarnation?.record?.load?.state],c=[o.role,o.linkUp,o.rewriting,o.fileWrites,e.incarnation?.record?.id],l=[...d,...c,
     this.discardedId].join();if(l===this.checked?.state&&n<this.checked.dueAt){let{note:u}=this;u?.stream?.id===i&&a>u.stream.offset&&(this.note={...u,stream:{...u.
-    stream,offset:a}});return}this.checked={state:l,dueAt:n+_E},this.inTurn(()=>this.holdCurrentFiles(o)).catch(()=>{this.checked={state:l,dueAt:n+NE}})}holdAllWrites(){
+    stream,offset:a}});return}this.checked={state:l,dueAt:n+qE},this.inTurn(()=>this.holdCurrentFiles(o)).catch(()=>{this.checked={state:l,dueAt:n+GE}})}holdAllWrites(){
     let{held:e,props:n}=this;return this.inTurn(async()=>{await this.holdCurrentFiles(),!(!this.note||this.note.isExpendable)&&(n.snapshots&&await n.server.save().then(
-    ()=>this.holdCurrentFiles()),await e.areComplete()||await e.hold(!0))}).catch(xc)}async holdCurrentFiles(e){let{held:n,props:r}=this,s=await n.currentVersion(),
-    o=s!==await n.heldVersion(),i=o||!e?await r.server.info():e,a=r.observed(),d=a.epochRecord;if(!d||!Oc(i))throw new Error("the server has not written its data to\
-     disk yet");if(i.role==="replica"&&i.streamOffset===void 0&&!this.note&&!lt(a))return;this.note??=n.readNote();let c=o&&await n.areReplaced();if(await n.currentVersion()!==
-    s||!c&&this.awaitsSyncedFiles(i))throw new Error("the server is rewriting its files");c&&await(this.note&&Vm(this.note,i)?n.release():this.keepHeld()),o&&await n.
-    hold(!1,s);let l=Hm(a,d,i,this.note);this.note=l.stream&&l.stream.id===this.discardedId?{...l,isExpendable:!0}:l;let u=p=>JSON.stringify(p,(f,m)=>f==="offset"?0:
-    m);u(this.note)!==u(n.readNote())&&await n.writeNote(this.note)}awaitsSyncedFiles(e){let{held:n,note:r,props:s}=this;return(e.rewriting||s.snapshots)&&!!r&&qm(r,
-    e)&&n.isAof}async isLastSnapshotOf(e){let n=await le(this.props.dataDir);if(n?.format!=="snapshot"||!this.props.snapshots||!e||e.expectsSync)return!1;let{replicationId:r,
-    offset:s}=(await Fe(n,"")).snapshot??{};return ts(e,{replicationId:r,streamOffset:s})}async keepHeld(){let{held:e,note:n,props:r}=this;n&&await Promise.allSettled(
+    ()=>this.holdCurrentFiles()),await e.areComplete()||await e.hold(!0))}).catch(Lc)}async holdCurrentFiles(e){let{held:n,props:r}=this,s=await n.currentVersion(),
+    o=s!==await n.heldVersion(),i=o||!e?await r.server.info():e,a=r.observed(),d=a.epochRecord;if(!d||!Cc(i))throw new Error("the server has not written its data to\
+     disk yet");if(i.role==="replica"&&i.streamOffset===void 0&&!this.note&&!ct(a))return;this.note??=n.readNote();let c=o&&await n.areReplaced();if(await n.currentVersion()!==
+    s||!c&&this.awaitsSyncedFiles(i))throw new Error("the server is rewriting its files");c&&await(this.note&&Jm(this.note,i)?n.release():this.keepHeld()),o&&await n.
+    hold(!1,s);let l=Qm(a,d,i,this.note);this.note=l.stream&&l.stream.id===this.discardedId?{...l,isExpendable:!0}:l;let u=p=>JSON.stringify(p,(f,m)=>f==="offset"?0:
+    m);u(this.note)!==u(n.readNote())&&await n.writeNote(this.note)}awaitsSyncedFiles(e){let{held:n,note:r,props:s}=this;return(e.rewriting||s.snapshots)&&!!r&&Zm(r,
+    e)&&n.isAof}async isLastSnapshotOf(e){let n=await ue(this.props.dataDir);if(n?.format!=="snapshot"||!this.props.snapshots||!e||e.expectsSync)return!1;let{replicationId:r,
+    offset:s}=(await $e(n,"")).snapshot??{};return ts(e,{replicationId:r,streamOffset:s})}async keepHeld(){let{held:e,note:n,props:r}=this;n&&await Promise.allSettled(
     [e.writeNote(n)]),await e.keep(`uncompared-in-epoch-${r.observed().epochRecord?.term.epoch}`),this.note=void 0,this.copiesDueAt=0}async checkCopies(e){let{dataDir:n}=this.
-    props;this.isCheckingCopies=!0,this.copiesDueAt=1/0,await(async()=>{let s=await Km(n,this.props.log),o=(await w.readdir((0,ui.join)(n,"redis"))).filter(i=>Xn(i,
-    "uncompared"));for(let i of o)await this.label(i);return s||o.length>0})().catch(()=>!0)&&(this.copiesDueAt=Math.min(this.copiesDueAt,e+CE)),this.isCheckingCopies=
-    !1}async label(e){let{dataDir:n,server:r,log:s}=this.props,o=this.props.observed(),i=o.epochRecord,a=i&&ai(o,i.term);if(!a||!E(o))return;let d=await r.info();if(!Ec(
-    o,i,d))return;let c=(0,ui.join)(n,"redis",e),l=Te(he((0,ui.join)(c,Po))),u=await Fe(Vn(c),"",l?.incarnation),p=l&&u.fault===void 0&&Gm(o,a,d,l,u),f=await Ur(n,e,
+    props;this.isCheckingCopies=!0,this.copiesDueAt=1/0,await(async()=>{let s=await nh(n,this.props.log),o=(await v.readdir((0,fi.join)(n,"redis"))).filter(i=>Xn(i,
+    "uncompared"));for(let i of o)await this.label(i);return s||o.length>0})().catch(()=>!0)&&(this.copiesDueAt=Math.min(this.copiesDueAt,e+YE)),this.isCheckingCopies=
+    !1}async label(e){let{dataDir:n,server:r,log:s}=this.props,o=this.props.observed(),i=o.epochRecord,a=i&&ci(o,i.term);if(!a||!R(o))return;let d=await r.info();if(!Tc(
+    o,i,d))return;let c=(0,fi.join)(n,"redis",e),l=Ce(ye((0,fi.join)(c,Io))),u=await $e(Vn(c),"",l?.incarnation),p=l&&u.fault===void 0&&eh(o,a,d,l,u),f=await Wr(n,e,
     `${p?"covered":"replaced"}-in-epoch-${a.epoch}`);s(g(p?"files-covered":"files-kept",{folder:f}))}isInherited(e,n,r){let s=this.props.observed().plan.strict&&n.wasMaster?
     0:void 0;return r!==void 0&&mo({term:e,position:n,neededOffset:s},r)}inTurn(e){let n=Promise.resolve(this.holding).then(e),r=Promise.allSettled([n]).then(()=>{this.
-    holding===r&&(this.holding=void 0)});return this.holding=r,n}};function Oc({loading:t,isOnDisk:e}){return!t&&e===!0}function xc({message:t}){throw new Error(`th\
-    e server waits, because its data files cannot be kept before a sync: ${t}`)}var zm=require("node:crypto"),fi=require("node:fs"),hi=require("node:path"),yi=require("node:zlib");var ss=512,Qn=8,mi=class{path;file;constructor(e){this.path=(0,hi.join)(e,"epoch")}read(){try{let e=w.readFileSync(this.path),n=e.subarray(Qn,ss);return Xm(n).equals(
-    e.subarray(0,Qn))?JSON.parse((0,yi.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
-    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async prepare(){return this.file??=await this.open(),this.file}async write(e){let n=a=>(0,yi.deflateRawSync)(
+    holding===r&&(this.holding=void 0)});return this.holding=r,n}};function Cc({loading:t,isOnDisk:e}){return!t&&e===!0}function Lc({message:t}){throw new Error(`th\
+    e server waits, because its data files cannot be kept before a sync: ${t}`)}var sh=require("node:crypto"),hi=require("node:fs"),gi=require("node:path"),Si=require("node:zlib");var ss=512,Qn=8,yi=class{path;file;constructor(e){this.path=(0,gi.join)(e,"epoch")}read(){try{let e=v.readFileSync(this.path),n=e.subarray(Qn,ss);return rh(n).equals(
+    e.subarray(0,Qn))?JSON.parse((0,Si.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
+    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async prepare(){return this.file??=await this.open(),this.file}async write(e){let n=a=>(0,Si.deflateRawSync)(
     JSON.stringify(a),{memLevel:4,windowBits:10}),r=n(e);r.length>ss-Qn&&(r=n({...e,term:{...e.term,ancestry:void 0}}));let s=Buffer.alloc(ss);if(r.copy(s,Qn)<r.length)
-    throw new Error("the record exceeds one sector");Xm(s.subarray(Qn)).copy(s);let o=await this.prepare(),{bytesWritten:i}=await o.write(s,0,ss,0);if(i<ss)throw new Error(
-    `only ${i} bytes of ${this.path} were written`)}async open(){let e=await w.open(this.path,fi.constants.O_WRONLY|fi.constants.O_CREAT|fi.constants.O_DSYNC,432);try{
-    return await ye((0,hi.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function Xm(t){return(0,zm.createHash)("sha256").update(t).digest().subarray(0,
-    Qn)}var gi=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=an(this.dataDir);e==="outdated"&&!n&&w.existsSync(r)&&await Ce(r,!1);let s=n&&
-    e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Le(this.dataDir,e);s?await Z(o,await to(this.dataDir)):await Ce(o,n),this.cached.set(e,n)}};function Qm(t,e){let n=E(t);if(!n)return;if(Qe(t))return!1;if(e)return!0;if(n.loading)return!1;let r=n.streamOffset!==void 0;return M(t)?r&&!n.syncing:r||(n.keys??
-    0)>0}var Jm="replica-serve-stale-data",Zm=`${Jm} no`,Si=class{constructor(e,n){this.context=e;this.isElected=n}context;isElected;sent;tick(){let{observed:e,transport:n}=this.
-    context,{server:r}=e,s=Qm(e,this.isElected()),o=n.localServer,i=this.sent?.run===r.run&&this.sent?.mayServe===s;return s===void 0||i||!o||(this.sent={run:r.run,
-    mayServe:s},o.ask(["CONFIG","SET",Jm,s?"yes":"no"],({kind:a})=>{a!=="reply"&&(this.sent=void 0)})),1/0}};var eh=require("node:path");var LE=1e3,vi=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
-    retryAt)return this.retryAt;let r=(0,eh.join)(this.context.settings.runDir,ku);try{return G(r,n),this.written=n,1/0}catch(s){return this.context.log(W(`volume: \
-    cannot write ${r}: ${s.message}`)),this.retryAt=e+LE,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...Y(e,"gatewa\
-    y",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function th(t){return t.podIps?[...new Set([
-    t.local,...t.podIps])].join(" "):Us(t)}function nh({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
-    void 0?["-client|capa"]:[]]}var DE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],FE=1e3,jE=1e4,Pc=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
-    let{setup:s=[]}=e;this.link=new Ee({...e,setup:[...s,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?FE:jE,r=et(this.attemptAt,n);
-    return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),et(e,n))}};function rh(t,e){let{settings:n,
-    plan:r}=t,s=Er(t,r.hasSentinel?n.local:r.nearest);return new Pc(s,DE,e)}var ph=require("node:fs"),fh=require("node:http");var We=require("node:fs"),dh=require("node:net"),Jn=require("node:path"),ch=require("node:tls");var sh=require("node:fs"),oh=require("node:net"),ih=require("node:path");function Pt(t){return t.replace(/\.$/,"")}function ah(t){try{let[e=[],n=[]]=(0,sh.readFileSync)(
-    kc(t),"utf8").split(`
-    `).map(s=>s.split(" ").filter(o=>(0,oh.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function kc({runDir:t}){return(0,ih.join)(t,"located")}function wi(t,e){let n=(r,s)=>r.map((o,i)=>[Pt(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
-    sentinels,e.sentinels)])}var $E=/^tls\.([0-9a-f]{16})$/,bi=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
+    throw new Error("the record exceeds one sector");rh(s.subarray(Qn)).copy(s);let o=await this.prepare(),{bytesWritten:i}=await o.write(s,0,ss,0);if(i<ss)throw new Error(
+    `only ${i} bytes of ${this.path} were written`)}async open(){let e=await v.open(this.path,hi.constants.O_WRONLY|hi.constants.O_CREAT|hi.constants.O_DSYNC,432);try{
+    return await ge((0,gi.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function rh(t){return(0,sh.createHash)("sha256").update(t).digest().subarray(0,
+    Qn)}var vi=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=cn(this.dataDir);e==="outdated"&&!n&&v.existsSync(r)&&await Oe(r,!1);let s=n&&
+    e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Fe(this.dataDir,e);s?await J(o,await to(this.dataDir)):await Oe(o,n),this.cached.set(e,n)}};function oh(t,e){let n=R(t);if(!n)return;if(Je(t))return!1;if(e)return!0;if(n.loading)return!1;let r=n.streamOffset!==void 0;return M(t)?r&&!n.syncing:r||(n.keys??
+    0)>0}var ih="replica-serve-stale-data",ah=`${ih} no`,wi=class{constructor(e,n){this.context=e;this.isElected=n}context;isElected;sent;tick(){let{observed:e,transport:n}=this.
+    context,{server:r}=e,s=oh(e,this.isElected()),o=n.localServer,i=this.sent?.run===r.run&&this.sent?.mayServe===s;return s===void 0||i||!o||(this.sent={run:r.run,
+    mayServe:s},o.ask(["CONFIG","SET",ih,s?"yes":"no"],({kind:a})=>{a!=="reply"&&(this.sent=void 0)})),1/0}};var hh=require("node:path");var Be=require("node:fs"),ph=require("node:net"),Jn=require("node:path"),fh=require("node:tls");var dh=require("node:fs"),ch=require("node:net"),lh=require("node:path");function kt(t){return t.replace(/\.$/,"")}function uh(t){try{let[e=[],n=[]]=(0,dh.readFileSync)(
+    Dc(t),"utf8").split(`
+    `).map(s=>s.split(" ").filter(o=>(0,ch.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
+    function Dc({runDir:t}){return(0,lh.join)(t,"located")}function bi(t,e){let n=(r,s)=>r.map((o,i)=>[kt(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
+    sentinels,e.sentinels)])}var KE=/^tls\.([0-9a-f]{16})$/,Ri=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
     return this.certificate}get secureContext(){return this.context}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.
     id),clients:e,transition:n}}activate(e){let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){
-    return(r,s)=>{let o=r===this.settings.local?e:r,i=(0,dh.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},
-    ...a&&{rejectUnauthorized:!1}};return{host:n.get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,ch.createSecureContext)({cert:n,key:r,ca:s,minVersion:"\
-    TLSv1.2"}),i=this.folder(e),a=`${i}.new`;(0,We.rmSync)(a,{recursive:!0,force:!0}),(0,We.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))
-    (0,We.writeFileSync)((0,Jn.join)(a,re[d]),c,{mode:384});try{(0,We.renameSync)(a,i)}catch(d){if((0,We.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].
-    includes(d.code??""))throw d}return G((0,Jn.join)(this.settings.runDir,vm),(0,Jn.basename)(i)),o}removeAllExcept(...e){for(let n of(0,We.readdirSync)(this.settings.
-    runDir)){let[,r]=$E.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,We.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Jn.join)(this.settings.runDir,
-    `tls.${e}`)}};function Ic(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function lh(t,e){return kt(t)?{servers:t.servers.map(Pt),sentinels:t.sentinels.map(Pt)}:
-    e}function Zn(t,{clients:e}){return{host:os(t),asClient:e!=="none",now:Date.now()}}function os({hasServer:t,servers:e,sentinels:n,ordinal:r}){return Pt((t?e:n)[r])}
-    function kt({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var uh=1e3,WE=1e3,UE="/-/reload";function mh({exporter:t},e){t&&!(0,ph.existsSync)(t.passwordsFile)&&hh(t.passwordsFile,"{}",e)}var Ri=class{constructor(e,n,r,s){
-    this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){
-    let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=uh&&(this.triedAt=e,s&&hh(
-    n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+uh:1/0}fileContent(){let{
-    local:e,redisPort:n,sentinelPort:r}=this.settings,s=kt(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(
-    o).flatMap(([a,d])=>{let{user:c,password:l}=Y(this.settings,"exporter",d);return l===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(
-    Object.fromEntries(i))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:UE,timeout:WE,
-    agent:!1},s=await gn((0,fh.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function hh(t,e,n){
-    try{return G(t,e),!0}catch{return n(W(`volume: ${t} cannot be written, so the exporter keeps using the previous passwords`)),!1}}function Ei({plan:t,memberNames:e},{id:n,host:r}){return t.sentinelIds.includes(n)||t.sentinels.includes(e.canonical(r))}function Ai({plan:t,settings:e,memberNames:n},{
-    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var gh=1e4,is=1e3,BE=2,HE=10,VE=5,qE=5e3;function _c(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Sh(t,e,n){let{secret:r,
-    used:s,accepted:o}=t;if(r.value===void 0)return GE(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
-    r.value!==o?wh(i,s,r.value,"a new password"):r.value===o?YE(t,i,o,n):KE(t,i,n)}function GE(t,e){if(t.ignored===e)return bh(t,"the Secret cannot be used");let n=[
-    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function YE(t,e,n,r){
-    let{orders:s,log:o,memory:i}=vh(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
+    return(r,s)=>{let o=r===this.settings.local?e:r,i=(0,ph.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},
+    ...a&&{rejectUnauthorized:!1}};return{host:n.get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,fh.createSecureContext)({cert:n,key:r,ca:s,minVersion:"\
+    TLSv1.2"}),i=this.folder(e),a=`${i}.new`;(0,Be.rmSync)(a,{recursive:!0,force:!0}),(0,Be.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))
+    (0,Be.writeFileSync)((0,Jn.join)(a,ne[d]),c,{mode:384});try{(0,Be.renameSync)(a,i)}catch(d){if((0,Be.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].
+    includes(d.code??""))throw d}return Y((0,Jn.join)(this.settings.runDir,Gu),(0,Jn.basename)(i)),o}removeAllExcept(...e){for(let n of(0,Be.readdirSync)(this.settings.
+    runDir)){let[,r]=KE.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,Be.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Jn.join)(this.settings.runDir,
+    `tls.${e}`)}};function Fc(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function mh(t,e){return Ze(t)?{servers:t.servers.map(kt),sentinels:t.sentinels.map(kt)}:
+    e}function Zn(t,{clients:e}){return{host:os(t),asClient:e!=="none",now:Date.now()}}function os({hasServer:t,servers:e,sentinels:n,ordinal:r}){return kt((t?e:n)[r])}
+    function Ze({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var XE=1e3,Ei=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
+    retryAt)return this.retryAt;let r=(0,hh.join)(this.context.settings.runDir,Cu);try{return Y(r,n),this.written=n,1/0}catch(s){return this.context.log(W(`volume: \
+    cannot write ${r}: ${s.message}`)),this.retryAt=e+XE,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s,memberNames:o}=this.context;return{
+    ...ce("gateway",r.used),tlsDir:Ze(e)?s?.config.dir:void 0,peers:n.servers.filter(i=>i!==n.me),aliases:o.aliases,required:n.minReplicas,timeoutMs:n.downAfter}}};
+    function yh({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==void 0?["-client|capa"]:[]]}var zE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],QE=1e3,JE=1e4,jc=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    let{setup:s=[]}=e;this.link=new Ae({...e,setup:[...s,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?QE:JE,r=nt(this.attemptAt,n);
+    return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),nt(e,n))}};function gh(t,e){let{settings:n,
+    plan:r}=t,s=br(t,r.hasSentinel?n.local:r.nearest);return new jc(s,zE,e)}var vh=require("node:fs"),wh=require("node:http");var Sh=1e3,ZE=1e3,eA="/-/reload";function bh({exporter:t},e){t&&!(0,vh.existsSync)(t.passwordsFile)&&Rh(t.passwordsFile,"{}",e)}var Ai=class{constructor(e,n,r){
+    this.settings=e;this.passwords=n;this.log=r}settings;passwords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){let{exporter:n}=this.settings;if(!n)
+    return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Sh&&(this.triedAt=e,s&&Rh(n.passwordsFile,r,this.log)&&(this.
+    written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Sh:1/0}fileContent(){let{local:e,serverPort:n,sentinelPort:r}=this.
+    settings,s=Ze(this.settings)?"rediss":"redis",{user:o,password:i}=ce("exporter",this.passwords.used),a=[n,r].map(d=>[`${s}://${o}@${e}:${d}`,i]);return JSON.stringify(
+    Object.fromEntries(a))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:eA,timeout:ZE,
+    agent:!1},s=await vn((0,wh.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function Rh(t,e,n){
+    try{return Y(t,e),!0}catch{return n(W(`volume: ${t} cannot be written, so the exporter keeps using the previous passwords`)),!1}}function Mi({plan:t,memberNames:e},{id:n,host:r}){return t.sentinelIds.includes(n)||t.sentinels.includes(e.canonical(r))}function xi({plan:t,settings:e,memberNames:n},{
+    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var Ah=1e4,is=1e3,tA=2,nA=10,rA=5,sA=5e3;function Wc(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Mh(t,e,n){let{secret:r,
+    used:s,accepted:o}=t;if(r.value===void 0)return oA(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
+    r.value!==o?Oh(i,s,r.value,"a new password"):r.value===o?iA(t,i,o,n):aA(t,i,n)}function oA(t,e){if(t.ignored===e)return kh(t,"the Secret cannot be used");let n=[
+    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function iA(t,e,n,r){
+    let{orders:s,log:o,memory:i}=xh(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
     return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
-    return yh(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
-    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+gh)return{memory:f,
-    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=BE*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
-    n"}:yh(t,f,n,o,"all members accept the new password")}function KE(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:vh(t,e,"us\
-    e");return o.memory.settled||!t.parts.includes("sentinel")?r?bh(o.memory,"the Secret was changed back"):{...o,...Tc(t)}:XE(t,o,n)}function XE(t,e,n){let r=[...e.
-    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%HE===
-    VE)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Tc(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
-    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=qE;(u||
-    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*is>a+gh,S=c.length>0?
-    {why:`refused by ${c.join(" ")}`,isStable:!1}:Tc(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...S}}
-    function Tc({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function vh(t,e,n){
+    return Eh(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
+    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+Ah)return{memory:f,
+    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=tA*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
+    n"}:Eh(t,f,n,o,"all members accept the new password")}function aA(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:xh(t,e,"us\
+    e");return o.memory.settled||!t.parts.includes("sentinel")?r?kh(o.memory,"the Secret was changed back"):{...o,...$c(t)}:dA(t,o,n)}function dA(t,e,n){let r=[...e.
+    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%nA===
+    rA)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...$c(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
+    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=sA;(u||
+    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*is>a+Ah,S=c.length>0?
+    {why:`refused by ${c.join(" ")}`,isStable:!1}:$c(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...S}}
+    function $c({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function xh(t,e,n){
     let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
     o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?g("password-changed",{acceptedBy:i}):g("password-used",{by:i})),{orders:r,
-    log:s,memory:{...o,isLogged:!0}}}function yh(t,e,n,r,s){return{...wh(e,n,t.used,s),log:r}}function wh({surveyedAt:t},e,n,r){return{memory:{..._c(),surveyedAt:t},
-    orders:[{do:"activate",used:e,accepted:n}],why:r}}function bh(t,e){return{memory:t,orders:[],why:e}}var zE=3e3,QE=4,Mi=class{constructor(e,n=Sh){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=_c();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
-    NEGATIVE_INFINITY;generation=0;tick(e){return e>=this.due&&(this.checkedAt=e,this.run(!0)),this.due}get due(){return et(this.checkedAt,this.status.state==="stab\
-    le"?zE:is)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<QE;u++){let{used:p,accepted:f}=n.active,
-    m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,survey:s},{memory:y,orders:S,log:b=[],why:A,isStable:v}=this.decide(m,this.
-    memory,l),R=this.memory;this.memory=y,this.status={state:v?"stable":"rotating",text:A};for(let X of b)n.log(X);let P=S.find(X=>X.do==="activate");if(!P){for(let X of S)
-    this.execute(X);return}if(!n.activate(P.used,P.accepted)){this.memory=R;return}this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,
+    log:s,memory:{...o,isLogged:!0}}}function Eh(t,e,n,r,s){return{...Oh(e,n,t.used,s),log:r}}function Oh({surveyedAt:t},e,n,r){return{memory:{...Wc(),surveyedAt:t},
+    orders:[{do:"activate",used:e,accepted:n}],why:r}}function kh(t,e){return{memory:t,orders:[],why:e}}var cA=3e3,lA=4,Oi=class{constructor(e,n=Mh){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Wc();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
+    NEGATIVE_INFINITY;generation=0;tick(e){return e>=this.due&&(this.checkedAt=e,this.run(!0)),this.due}get due(){return nt(this.checkedAt,this.status.state==="stab\
+    le"?cA:is)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<lA;u++){let{used:p,accepted:f}=n.active,
+    m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,survey:s},{memory:y,orders:S,log:w=[],why:A,isStable:b}=this.decide(m,this.
+    memory,l),E=this.memory;this.memory=y,this.status={state:b?"stable":"rotating",text:A};for(let G of w)n.log(G);let _=S.find(G=>G.do==="activate");if(!_){for(let G of S)
+    this.execute(G);return}if(!n.activate(_.used,_.accepted)){this.memory=E;return}this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,
     e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="survey"&&this.startSurvey(e.password)}apply(e,n){if(this.applying.has(e))return;this.applying.
     add(e);let{generation:r}=this;this.host.apply(e,n,s=>{this.applying.delete(e),!(!s||r!==this.generation)&&(this.applied.set(e,n),this.run(!1))})}startSurvey(e){
     if(this.surveying)return;this.surveying=!0;let{host:n,generation:r}=this,s=n.now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:l})=>c.includes(l)).map(({who:l})=>l),
     a=c=>{if(this.surveying=!1,r!==this.generation)return;let l=i("silent","refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:l,
     ...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a({masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:l})=>c&&l==="reply")?n.askMaster(
-    d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,seesDown:!1})})}};function Rh({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?"all":"serv\
-    ers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var Oi=class{constructor(e,n,r){this.context=e;this.rotated=n;this.sentinelOrders=
-    r}context;rotated;sentinelOrders;driver=new Mi(this);get of(){return{all:"the topology",servers:"the servers",sentinels:"the Sentinels"}[this.rotated.of]}get status(){
-    return this.driver.status}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get secret(){return Ge(this.rotated.file)}get active(){let{used:e="",
-    accepted:n}=this.rotated.active;return{used:e,accepted:n}}get parts(){return as(this.plan).filter(e=>e==="sentinel"||this.rotated.of!=="sentinels")}now(){return this.
-    context.clock.now()}log(e){this.context.log(e)}activate(e,n){try{return this.rotated.active.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,s=`\
-    volume: the passwords in ${r} cannot be written, so the previous password stays in use`;return this.log(W(s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){
-    let s=Nc(this.context,e),o=this.commands(e,n);s&&o.length>0?s.runAll(o).then(r):r(s!==void 0)}commands(e,n){let{settings:r,accounts:s}=this.context,{of:o}=this.
-    rotated,{used:i,accepted:a}=this.active,d=f=>Y(r,f,i).password??"",c=[`>${i}`,...a===void 0?[]:[`>${a}`]],l=e==="server"||o!=="servers",u=r.users?s.internalUserCommands(
-    e):[["ACL","SETUSER","default",...c]],p=l?u:[];return n==="use"&&e==="server"&&p.push(["CONFIG","SET","masterauth",d("replication")]),n==="use"&&e==="sentinel"&&
-    (o!=="servers"&&p.push(["SENTINEL","CONFIG","SET","sentinel-pass",d("sentinel")]),o!=="sentinels"&&p.push(["SENTINEL","SET",r.masterName,"auth-pass",d("sentinel")])),
-    p}askAll(e,n){let{plan:r,settings:s,observed:o}=this.context,{of:i}=this.rotated,a=o.sentinels.get(r.nearest)?.view?.master,d=i==="sentinels"?[]:r.servers,c=i===
-    "servers"?[]:r.sentinels,l=async(p,f,m)=>({who:`${p}:${f}`,kind:await this.ping(p,f,e),isMaster:m}),u=[...d.map(p=>l(p,s.redisPort,p===a)),...c.map(p=>l(p,s.sentinelPort,
-    !1))];Promise.all(u).then(n)}askMaster(e,n){let{plan:r,settings:s,observed:o}=this.context,i=o.sentinels.get(r.nearest)?.view?.master;i===void 0?n("silent"):this.
-    ping(i,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,endpointOf:o}=this.context,i={...o(e,n),...Y(s,"agent",r)};return(await Ye(i,["PING"],br,Ke)).kind}async askSeesPeerDown(e){
-    let{context:n}=this,r=n.transport.askSentinel.bind(n.transport),[s,o,i]=await Promise.all([r("MASTER"),r("REPLICAS"),r("SENTINELS")]),a=[dt(s).master,...ct(o).filter(
-    d=>Ai(n,d)),...Rr(i).filter(d=>Ei(n,d))];e(n.plan.hasSentinel&&a.some(({flags:d})=>d.includes("s_down")))}};function as({hasServer:t,hasSentinel:e}){return[...t?
-    ["server"]:[],...e?["sentinel"]:[]]}function Nc({transport:t,plan:e},n){return n==="server"?t.servers.link(e.me):t.sentinels.link(e.nearest)}var xi=class{constructor(e,n){this.context=e;this.userPasswords=n;this.poll()}context;userPasswords;schedule=new J(is);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){
-    return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){if(this.schedule.startIfDue(e)){this.poll();for(let n of as(this.context.
-    plan))this.apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(e).length;return n===0?{state:"missing",text:"no password"}:n===1?{state:"\
-    stable",text:"one password"}:{state:"rotating",text:as(this.context.plan).some(s=>this.pending[s].has(e))?"two passwords, not applied yet":"two passwords"}}poll(){
-    let{log:e,settings:n}=this.context;try{for(let{user:r,changed:s,fault:o}of this.userPasswords.refresh())if(this.logProblem(r,o),!!s){for(let i of as(this.context.
-    plan))this.pending[i].add(r);this.userPasswords.hashesOf(r).length>1&&e(g("user-password-changed",{user:r,accepted:"both"}))}}catch{e(W(`volume: the passwords i\
-    n ${n.passwordsDir} cannot be written, so the previous passwords stay in use`))}}logProblem(e,n){if(this.faults.get(e)===n||(this.faults.set(e,n),n===void 0))return;
-    let r=this.userPasswords.hashesOf(e).length===0?"the user cannot log in":"the previous password stays in use";this.context.log(g("user-password-ignored",{user:e,
-    reason:n},`; ${r}`))}apply(e){let{accounts:n}=this.context,r=Nc(this.context,e);for(let s of this.pending[e]){let o=n.userPasswordCommand(s);r?.request(o).then(
-    ({kind:i})=>{i==="reply"&&o.join()===n.userPasswordCommand(s).join()&&this.pending[e].delete(s)})}}};var Pi=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){return this.memoryLimit>1073741824&&this.
+    d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,seesDown:!1})})}};var ki=class{constructor(e,n){this.context=e;this.sentinelOrders=n}context;sentinelOrders;driver=new Oi(this);get status(){return this.driver.status}tick(e){return this.
+    driver.tick(e)}get plan(){return this.context.plan}get secret(){return _e(this.context.settings.internalPasswordFile)}get active(){let{used:e,accepted:n}=this.context.
+    passwords;return{used:e,accepted:n}}get parts(){return Pi(this.plan)}now(){return this.context.clock.now()}log(e){this.context.log(e)}activate(e,n){try{return this.
+    context.passwords.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,s=`volume: the passwords in ${r} cannot be written, so the previous password \
+    stays in use`;return this.log(W(s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){let s=Uc(this.context,e),o=this.commands(e,n);s&&o.length>
+    0?s.runAll(o).then(r):r(s!==void 0)}commands(e,n){let{settings:r,accounts:s,passwords:o}=this.context,i=s.internalUserCommands(e);return n==="accept"?i:e==="ser\
+    ver"?[...i,["CONFIG","SET","masterauth",de(o.used,"replication")]]:[...i,...Ic(r.masterName,o.used)]}askAll(e,n){let{plan:r,settings:s,observed:o}=this.context,
+    i=o.sentinels.get(r.nearest)?.view?.master,a=async(c,l,u)=>({who:`${c}:${l}`,kind:await this.ping(c,l,e),isMaster:u}),d=[...r.servers.map(c=>a(c,s.serverPort,c===
+    i)),...r.sentinels.map(c=>a(c,s.sentinelPort,!1))];Promise.all(d).then(n)}askMaster(e,n){let{plan:r,settings:s,observed:o}=this.context,i=o.sentinels.get(r.nearest)?.
+    view?.master;i===void 0?n("silent"):this.ping(i,s.serverPort,e).then(n)}async ping(e,n,r){let{endpointOf:s}=this.context,o={...s(e,n),...ce("agent",r)};return(await Ye(
+    o,["PING"],vr,Ke)).kind}async askSeesPeerDown(e){let{context:n}=this,r=n.transport.askSentinel.bind(n.transport),[s,o,i]=await Promise.all([r("MASTER"),r("REPLI\
+    CAS"),r("SENTINELS")]),a=[at(s).master,...dt(o).filter(d=>xi(n,d)),...wr(i).filter(d=>Mi(n,d))];e(n.plan.hasSentinel&&a.some(({flags:d})=>d.includes("s_down")))}};
+    function Pi({hasServer:t,hasSentinel:e}){return[...t?["server"]:[],...e?["sentinel"]:[]]}function Uc({transport:t,plan:e},n){return n==="server"?t.servers.link(
+    e.me):t.sentinels.link(e.nearest)}var Ii=class{constructor(e,n){this.context=e;this.userPasswords=n;for(let r of n.users)n.hashesOf(r.id).length>1&&this.markPending(r);this.poll()}context;userPasswords;schedule=new Q(
+    is);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.userPasswords.users.map(e=>[e.id,this.stateOf(e)]))}tick(e){
+    if(this.schedule.startIfDue(e)){this.poll();for(let n of Pi(this.context.plan))this.apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(
+    e.id).length;return n===0?{state:"missing",text:"no password"}:n===1?{state:"stable",text:"one password"}:{state:"rotating",text:Pi(this.context.plan).some(s=>this.
+    pending[s].has(e))?"two passwords, not applied yet":"two passwords"}}poll(){let{log:e,settings:n}=this.context;try{for(let{user:r,changed:s,fault:o}of this.userPasswords.
+    refresh())this.logProblem(r.id,o),s&&(this.markPending(r),this.userPasswords.hashesOf(r.id).length>1&&e(g("user-password-changed",{user:r.id,accepted:"both"})))}catch{
+    e(W(`volume: the passwords in ${n.passwordsDir} cannot be written, so the previous passwords stay in use`))}}markPending(e){for(let n of e.parts)this.pending[n].
+    add(e)}logProblem(e,n){if(this.faults.get(e)===n||(this.faults.set(e,n),n===void 0))return;let r=this.userPasswords.hashesOf(e).length===0?"the user cannot log \
+    in":"the previous password stays in use";this.context.log(g("user-password-ignored",{user:e,reason:n},`; ${r}`))}apply(e){let{accounts:n}=this.context,r=Uc(this.
+    context,e);for(let s of this.pending[e]){let o=n.userPasswordCommand(s);r?.request(o).then(({kind:i})=>{i==="reply"&&o.join()===n.userPasswordCommand(s).join()&&
+    this.pending[e].delete(s)})}}};var Ti=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){return this.memoryLimit>1073741824&&this.
     isMaster()?this.timer??=setInterval(()=>this.check(),50).unref():(clearInterval(this.timer),this.timer=void 0),1/0}check(){let e=this.redis.runningToken;try{e!==
-    void 0&&this.redis.order("check",e)}catch{}}};var JE=2e3,Eh=2e3,ki=class{constructor(e,n,r){this.context=e;this.volume=n;this.enqueue=r}context;volume;enqueue;checks=new J(JE);tick(e){let n=E(this.context.observed)?.
+    void 0&&this.redis.order("check",e)}catch{}}};var uA=2e3,Ph=2e3,_i=class{constructor(e,n,r){this.context=e;this.volume=n;this.enqueue=r}context;volume;enqueue;checks=new Q(uA);tick(e){let n=R(this.context.observed)?.
     loading===!1;return this.checks.startIfDue(e)&&n&&this.volume.isConverting&&this.advance(),this.checks.due}async advance(){let{context:e,volume:n}=this,r=e.transport.
-    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Eh)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],Eh)}};var ZE=6e4,eA=5e3,tA=500,Ii=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
-    this.dueAt&&(this.dueAt=et(e,this.aheadMs===void 0?eA:ZE),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
-    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=nA(r,s);let o=Math.abs(this.aheadMs??0)>=Zr;o!==this.isSkewed&&n(o?g("clock-skewed",{
+    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Ph)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],Ph)}};var pA=6e4,fA=5e3,mA=500,Ni=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
+    this.dueAt&&(this.dueAt=nt(e,this.aheadMs===void 0?fA:pA),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
+    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=hA(r,s);let o=Math.abs(this.aheadMs??0)>=Zr;o!==this.isSkewed&&n(o?g("clock-skewed",{
     aheadMs:Math.round(this.aheadMs??0)}):g("clock-in-sync")),this.isSkewed=o}async query(e){let n=Date.now(),r=await this.servers.link(e)?.replyTo(["INFO","server"]),
-    s=Date.now(),o=Number(z(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=tA&&Number.isFinite(o)?o-(n+s)/2:void 0}};function nA(t,e){let n=e.
+    s=Date.now(),o=Number(X(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=mA&&Number.isFinite(o)?o-(n+s)/2:void 0}};function hA(t,e){let n=e.
     filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(
-    t-o)?t-s:t-o}var Ah=require("node:path");var rA=6e4,sA=65536,Ti=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new J(rA);get bytes(){return this.
-    status?.limit??this.planned}tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=N((0,Ah.join)(
-    e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=this.status?.isLowered,a=o<=s-sA;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,
+    t-o)?t-s:t-o}var Ih=require("node:path");var yA=6e4,gA=65536,Ci=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new Q(yA);get bytes(){return this.
+    status?.limit??this.planned}tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=N((0,Ih.join)(
+    e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=this.status?.isLowered,a=o<=s-gA;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,
     this.status?.isLowered&&!i&&n(g("memory-limit-lowered",{limitBytes:o,plannedBytes:s}));let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",
-    d)}catch{}}};var Mh=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Oh(t){let e=o=>oe(t,o,0),n=(o,i)=>oe(gr(t.
+    d)}catch{}}};var Th=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function _h(t){let e=o=>se(t,o,0),n=(o,i)=>se(hr(t.
     get(o)??""),i,0),r=(o,i)=>[...t.keys()].filter(a=>o.test(a)).reduce((a,d)=>a+n(d,i),0),s=t.get("maxmemory_policy")??"";return{usedMemory:e("used_memory")-e("mem\
     _not_counted_for_evict"),residentMemory:e("used_memory_rss"),maxmemory:e("maxmemory"),maxmemoryPolicy:s,canEvict:s.startsWith("allkeys")||s.startsWith("volatile")&&
     r(/^db\d+$/,"expires")>0,keys:r(/^db\d+$/,"keys"),clients:e("connected_clients")+e("connected_slaves"),maxClients:e("maxclients"),hasAofWriteFailed:t.get("aof_l\
@@ -946,146 +951,141 @@ data:
     "total_commands_processed"),commandSeconds:r(/^cmdstat_/,"usec")/1e6,cpuSeconds:e("used_cpu_sys_main_thread")+e("used_cpu_user_main_thread"),hits:e("keyspace_hi\
     ts"),misses:e("keyspace_misses"),evictedKeys:e("evicted_keys"),errors:e("total_error_replies"),oomErrors:n("errorstat_OOM","count"),refusedSubscriptions:n("cmds\
     tat_subscribe","rejected_calls"),"maxmemory-clients":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e(
-    "rejected_connections")}}}var Ch=require("node:path");var Fc=require("node:path");var oA=.75,iA=.5,aA=.1,dA=.01,xh=16*2**20;function Cc({limit:t,configured:e}){return Math.max(oA*t,ri(e))}function Ph(t,e,n){let{limit:r,configured:s,current:o,
-    isCache:i}=n;if(!i)return s;let a=[t,...e],d=Cc(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=iA*(r-d)*Math.max(0,1-t.used/s),l=a.map(({used:f,dataset:m,
-    occupied:y})=>Math.max(f+d+c-y,f-m+aA*s)),u=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-xh))),p=Math.min(dA*s,xh/2);return u<s&&Math.abs(u-o)<p?o:u}var Th="maxmemory-lowered.json",cA=4e5,Lc=100,Dc=1e4,lA=2**18,uA=Dc+2e3,kh=["INFO","memory","replication"];function _h(t){return JSON.parse(N((0,Fc.join)(t,Th))??
-    "null")??void 0}function Nh(t,e){let n=_h(t);return n?.run===e?n?.configured:void 0}var _i=class{constructor(e){this.context=e;this.lowering=_h(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
+    "rejected_connections")}}}var Wh=require("node:path");var qc=require("node:path");var SA=.75,vA=.5,wA=.1,bA=.01,Nh=16*2**20;function Bc({limit:t,configured:e}){return Math.max(SA*t,oi(e))}function Ch(t,e,n){let{limit:r,configured:s,current:o,
+    isCache:i}=n;if(!i)return s;let a=[t,...e],d=Bc(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=vA*(r-d)*Math.max(0,1-t.used/s),l=a.map(({used:f,dataset:m,
+    occupied:y})=>Math.max(f+d+c-y,f-m+wA*s)),u=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-Nh))),p=Math.min(bA*s,Nh/2);return u<s&&Math.abs(u-o)<p?o:u}var Fh="maxmemory-lowered.json",RA=4e5,Hc=100,Vc=1e4,EA=2**18,AA=Vc+2e3,Lh=["INFO","memory","replication"];function jh(t){return JSON.parse(N((0,qc.join)(t,Fh))??
+    "null")??void 0}function $h(t,e){let n=jh(t);return n?.run===e?n?.configured:void 0}var Li=class{constructor(e){this.context=e;this.lowering=jh(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
     return this.lowering?.run===this.run?this.lowering?.configured:void 0}tick(){return!this.isScheduled&&(this.isMaster||this.checkedRun!==this.run)&&this.schedule(
-    0),this.checkedRun=this.run,1/0}get run(){return this.context.observed.server.run}get isMaster(){return E(this.context.observed)?.role==="master"}schedule(e){if(this.
+    0),this.checkedRun=this.run,1/0}get run(){return this.context.observed.server.run}get isMaster(){return R(this.context.observed)?.role==="master"}schedule(e){if(this.
     isScheduled=this.isMaster||this.loweredFrom!==void 0,!this.isScheduled)return;let n=()=>this.check().catch(r=>(this.context.log(W(`lowering maxmemory: ${r.message}`)),
-    Dc));setTimeout(async()=>this.schedule(await n()),e).unref()}async check(){let{plan:e,settings:n,clock:r,transport:s}=this.context,o=s.localServer,i=await o?.replyTo(
-    kh);if(!o||typeof i!="string")return Lc;let a=z(i),d=oe(a,"maxmemory",0),c=this.loweredFrom??d,l=Ih(a),u=[...this.replicas.values()].filter(({at:v})=>r.now()-v<
-    uA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?Ph(l,u,f):c;await this.
-    apply(o,m,c);let y=[{...l,address:e.me},...u];for(let{address:v,resident:R}of y)R>Cc(f)&&s.servers.link(v)?.request(["MEMORY","PURGE"]);let S=m<c,b=oe(a,"master\
-    _repl_offset",0);(S||Math.abs(b-this.replicasReadAtOffset)>=lA)&&this.readReplicas(b);let A=n.memory-Math.max(...y.map(({resident:v})=>v));return S?Lc:Math.min(
-    Dc,Math.max(Lc,A/cA))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=z(String(await r.servers.link(
-    i)?.replyTo(kh)));a.get("master_link_status")==="up"&&this.replicas.set(i,{...Ih(a),address:i,at:s.now()})};for(let{address:i,online:a}of E(n)?.replicas??[])a&&
-    o(i)}async apply(e,n,r){let{settings:s,log:o}=this.context,i=(0,Fc.join)(s.runDir,Th);if(this.loweredFrom===void 0){if(n===r)return;let d={run:this.run,configured:r};
-    G(i,JSON.stringify(d)),this.lowering=d,o(g("maxmemory-lowered",{maxmemoryBytes:n}))}!await e.runAll([["CONFIG","SET","maxmemory",`${n}`]])||n!==r||(q(i),this.lowering=
-    void 0,o(g("maxmemory-restored",{maxmemoryBytes:n})))}};function Ih(t){let e=s=>oe(t,s,0),n=e("used_memory")-e("mem_not_counted_for_evict"),r=e("mem_fragmentati\
-    on_bytes")-Math.max(0,e("allocator_rss_bytes"));return{used:n,dataset:e("used_memory_dataset"),resident:e("used_memory_rss"),occupied:n+r}}var pA="server-baseline.json",fA=[/^(activedefrag$|repl-diskless-sync-|tls-.*-file$|shutdown-on-sigterm$|(master|primary)user$)/,/^replica(of|-priority|-announce-ip|-serve-stale-data)$/,
-    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function Lh(t,e,n){let r=await mA(t,n);if(!r)return;let s=hA(r,(0,Ch.join)(e,pA)),o=`${Nh(e,n)??
+    Vc));setTimeout(async()=>this.schedule(await n()),e).unref()}async check(){let{plan:e,settings:n,clock:r,transport:s}=this.context,o=s.localServer,i=await o?.replyTo(
+    Lh);if(!o||typeof i!="string")return Hc;let a=X(i),d=se(a,"maxmemory",0),c=this.loweredFrom??d,l=Dh(a),u=[...this.replicas.values()].filter(({at:b})=>r.now()-b<
+    AA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?Ch(l,u,f):c;await this.
+    apply(o,m,c);let y=[{...l,address:e.me},...u];for(let{address:b,resident:E}of y)E>Bc(f)&&s.servers.link(b)?.request(["MEMORY","PURGE"]);let S=m<c,w=se(a,"master\
+    _repl_offset",0);(S||Math.abs(w-this.replicasReadAtOffset)>=EA)&&this.readReplicas(w);let A=n.memory-Math.max(...y.map(({resident:b})=>b));return S?Hc:Math.min(
+    Vc,Math.max(Hc,A/RA))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=X(String(await r.servers.link(
+    i)?.replyTo(Lh)));a.get("master_link_status")==="up"&&this.replicas.set(i,{...Dh(a),address:i,at:s.now()})};for(let{address:i,online:a}of R(n)?.replicas??[])a&&
+    o(i)}async apply(e,n,r){let{settings:s,log:o}=this.context,i=(0,qc.join)(s.runDir,Fh);if(this.loweredFrom===void 0){if(n===r)return;let d={run:this.run,configured:r};
+    Y(i,JSON.stringify(d)),this.lowering=d,o(g("maxmemory-lowered",{maxmemoryBytes:n}))}!await e.runAll([["CONFIG","SET","maxmemory",`${n}`]])||n!==r||(q(i),this.lowering=
+    void 0,o(g("maxmemory-restored",{maxmemoryBytes:n})))}};function Dh(t){let e=s=>se(t,s,0),n=e("used_memory")-e("mem_not_counted_for_evict"),r=e("mem_fragmentati\
+    on_bytes")-Math.max(0,e("allocator_rss_bytes"));return{used:n,dataset:e("used_memory_dataset"),resident:e("used_memory_rss"),occupied:n+r}}var MA="server-baseline.json",xA=[/^(activedefrag$|repl-diskless-sync-|tls-.*-file$|shutdown-on-sigterm$|(master|primary)user$)/,/^replica(of|-priority|-announce-ip|-serve-stale-data)$/,
+    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function Uh(t,e,n){let r=await OA(t,n);if(!r)return;let s=kA(r,(0,Wh.join)(e,MA)),o=`${$h(e,n)??
     r.settings.maxmemory}`;return{users:r.users.filter(i=>!s.users.includes(i)),settings:Object.entries({...r.settings,maxmemory:o}).map(([i,a])=>({setting:i,found:a,
-    expected:s.settings[i]??a})).filter(({found:i,expected:a})=>i!==a)}}async function mA(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),t.replyTo(["CO\
-    NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!Cf(o)&&!fA.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
-    Ks)),settings:Object.fromEntries([...Ae(r)].filter(([o])=>s(o)))}}function hA(t,e){let n=JSON.parse(N(e)??"null");return n?.run===t.run?n:(G(e,JSON.stringify(t)),
-    t)}var ds=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[oe(e,"unexpected_error_replies",0),yA(
+    expected:s.settings[i]??a})).filter(({found:i,expected:a})=>i!==a)}}async function OA(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),t.replyTo(["CO\
+    NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!Hf(o)&&!xA.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
+    Xs)),settings:Object.fromEntries([...Me(r)].filter(([o])=>s(o)))}}function kA(t,e){let n=JSON.parse(N(e)??"null");return n?.run===t.run?n:(Y(e,JSON.stringify(t)),
+    t)}var as=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[se(e,"unexpected_error_replies",0),PA(
     e)],o=r>this.rejections&&e.get("role")==="slave",i=[...s].filter(([l,u])=>u>(this.failures.get(l)??0));[this.rejections,this.failures]=[r,s];let a=i.map(([l])=>l).
     filter(l=>!this.found.has(l));if(!o||a.length===0)return[];let d=await n.replyTo(["COMMAND","INFO",...a]),c=a.filter((l,u)=>{let p=d&&K(d)?d[u]:void 0,f=p&&K(p)?
-    p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function yA(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
-    return new Map(e.map(([n,r])=>[n.slice(8).toUpperCase(),oe(gr(r),"failed_calls",0)]))}var jc=6e4,Dh=jc+1e4,Fh=5e3,Ni=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.counters,o=s!==void 0&&r.commands<
+    p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function PA(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
+    return new Map(e.map(([n,r])=>[n.slice(8).toUpperCase(),se(hr(r),"failed_calls",0)]))}var Gc=6e4,Bh=Gc+1e4,Hh=5e3,Di=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.counters,o=s!==void 0&&r.commands<
     s.commands;for(let i of Object.keys(r))s&&r[i]>(o?0:s[i])&&this.increasedAt.set(i,n);this.latest={at:n,workload:e},this.baselines=o?[]:this.baselines.filter(i=>n-
-    i.at<Dh),n-(this.baselines.at(-1)?.at??-1/0)>=Fh&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.at>Dh)return;let{at:n,workload:r}=this.
-    latest,s=this.baselines.findLast(i=>n-i.at>=Fh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?Rm(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
-    fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var gA=500,er=1500,SA=["SET",at,"","XX"],Ci=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new Ni;refusal;changedUsers=[];runtimeChanges;rejected=new ds;run;firstPermissions=new Map;readings=new J(
-    jc);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
-    new ds),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
-    gA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
-    return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Mh],er);if(e?.kind!=="reply")return;let n=z(String(e.reply)),r=Oh(
+    i.at<Bh),n-(this.baselines.at(-1)?.at??-1/0)>=Hh&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.at>Bh)return;let{at:n,workload:r}=this.
+    latest,s=this.baselines.findLast(i=>n-i.at>=Hh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?Im(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
+    fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var IA=500,er=1500,TA=["SET",it,"","XX"],Fi=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new Di;refusal;changedUsers=[];runtimeChanges;rejected=new as;run;firstPermissions=new Map;readings=new Q(
+    Gc);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
+    new as),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
+    IA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
+    return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Th],er);if(e?.kind!=="reply")return;let n=X(String(e.reply)),r=_h(
     n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(n)])}async readRejections(e){
     let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){let{link:e,context:n}=this,
-    {run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Lh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.message}`))}}async readUsers(){
-    let{settings:e,userPasswords:n}=this.context,r=e.users&&this.link&&await this.link.request(["ACL","LIST"],er);if(r?.kind!=="reply"||!K(r.reply))return;let s=r.reply.
-    map(i=>String(i).split(" ")),o=s.some(([,i])=>i?.startsWith(Ks));this.changedUsers=(o?[]:ot(e)).flatMap(i=>{let a=s.find(([,c])=>c===i)?.slice(2),d=this.changeOf(
-    i,a,n?.hashesOf(i)??[]);return d?{name:i,change:d}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.
-    firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0)return n.includes("off")?"is disabled":r.some(o=>n.includes(`#${o}`))?s===this.firstPermissions.
-    get(e)?void 0:"has other permissions":"has another password"}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ee(en(this.context,
-    this.context.settings.local,"test-write")),n=await e.request(SA,er);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(
-    n)}async explain(e){if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ie(e),{clients:r=0,
-    maxClients:s=1/0}=this.history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:
-    this.findBusiestHost():{reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT",
-    "LIST"],er),[n]=e?.kind==="reply"?ao($t(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function jh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
-    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function $h(t,e,n){
-    let{master:r,sentinel:s,isChangingMaster:o}=t,i=vA(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
+    {run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Uh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.message}`))}}async readUsers(){
+    let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],er);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.reply.map(i=>String(i).replace(
+    / \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(Xs))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=o.flatMap(({id:i,name:a})=>{
+    let d=r.find(([,l])=>l===a)?.slice(2),c=this.changeOf(a,d,e.hashesOf(i));return c?{name:a,change:c}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(
+    o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0){if(n.includes("off"))return"is disabled";if(!r.
+    some(o=>n.includes(`#${o}`)))return"has another password";if(!/\+@write|-@write( -\S+)* \+/.test(s))return s===this.firstPermissions.get(e)?void 0:"has other pe\
+    rmissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ae(nn(this.context,this.context.settings.local,"test-write")),
+    n=await e.request(TA,er);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){if(e.kind==="silent")
+    return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.history.
+    status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():{reason:/^[A-Z]+(?= )/.
+    exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),[n]=e?.kind==="reply"?ao(Wt(String(
+    e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Vh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function qh(t,e,n){
+    let{master:r,sentinel:s,isChangingMaster:o}=t,i=_A(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
     d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
-    outdatedSince:a,restartReason:l}}}function vA({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-address"]:
-    e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var Wh=require("node:dns/promises"),It=require("node:fs"),$c=require("node:net"),qt=require("node:path"),Wc=require("node:timers/promises");var wA="hosts",bA=500;async function Uh(t){let{settings:e,resolve:n=Hh,everyMs:r=bA}=t,s=ah(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
-    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,Wc.setTimeout)(r);await Promise.race([Promise.
+    outdatedSince:a,restartReason:l}}}function _A({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-address"]:
+    e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var Gh=require("node:dns/promises"),Pt=require("node:fs"),Yc=require("node:net"),Gt=require("node:path"),Kc=require("node:timers/promises");var NA="hosts",CA=500;async function Yh(t){let{settings:e,resolve:n=Xh,everyMs:r=CA}=t,s=uh(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,Kc.setTimeout)(r);await Promise.race([Promise.
     all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
-    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return Bh(e,
-    l),l}function Bh(t,{servers:e,sentinels:n}){G(kc(t),`${e.join(" ")}
+    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return Kh(e,
+    l),l}function Kh(t,{servers:e,sentinels:n}){Y(Dc(t),`${e.join(" ")}
     ${n.join(" ")}
-    `)}async function Hh(t){return(0,$c.isIP)(t)!==0?t:(await(0,Wh.lookup)(t)).address}function Vh(t,e){let n=[...wi(t,e)].filter(([s])=>(0,$c.isIP)(s)===0).map(([s,
-    o])=>`${o} ${s}`),r=(0,qt.join)(t.runDir,wA);(0,It.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,It.rmdirSync)(r),(0,It.writeFileSync)(r,`${["127.0.0.1 lo\
+    `)}async function Xh(t){return(0,Yc.isIP)(t)!==0?t:(await(0,Gh.lookup)(t)).address}function zh(t,e){let n=[...bi(t,e)].filter(([s])=>(0,Yc.isIP)(s)===0).map(([s,
+    o])=>`${o} ${s}`),r=(0,Gt.join)(t.runDir,NA);(0,Pt.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,Pt.rmdirSync)(r),(0,Pt.writeFileSync)(r,`${["127.0.0.1 lo\
     calhost","::1 localhost",...n].join(`
     `)}
-    `,{mode:420})}var RA=5e3,Uc="former-addresses.json",Bc="sentinel.outdated";function Li(t){return JSON.parse(N((0,qt.join)(t,Uc))??"{}")}function qh(t){return(0,It.existsSync)(
-    (0,qt.join)(t,Uc))}function Gh(t){return(0,It.existsSync)((0,qt.join)(t,Bc))}function Yh(t){q((0,qt.join)(t,Bc))}async function Kh(t,e){let{settings:n,resolve:r=Hh,
-    everyMs:s=RA}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(Li(n.runDir)),c;for(;;){
-    await(0,Wc.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=jh({current:a,resolved:l,former:d,now:performance.
-    now()},c);if(c=u.pending,!!u.adopt)return EA(n,a,u.adopt),u.adopt}}function EA(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
-    entries(Li(r)),...o].filter(([c])=>!Object.values(s).includes(c));G((0,qt.join)(r,Uc),JSON.stringify(Object.fromEntries(a))),Jt((0,qt.join)(r,Bc),"");let d=c=>c.
-    map(l=>s[l]);Bh(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var AA=1e3,Di=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new J(AA);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
+    `,{mode:420})}var LA=5e3,Xc="former-addresses.json",zc="sentinel.outdated";function ji(t){return JSON.parse(N((0,Gt.join)(t,Xc))??"{}")}function Qh(t){return(0,Pt.existsSync)(
+    (0,Gt.join)(t,Xc))}function Jh(t){return(0,Pt.existsSync)((0,Gt.join)(t,zc))}function Zh(t){q((0,Gt.join)(t,zc))}async function ey(t,e){let{settings:n,resolve:r=Xh,
+    everyMs:s=LA}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(ji(n.runDir)),c;for(;;){
+    await(0,Kc.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=Vh({current:a,resolved:l,former:d,now:performance.
+    now()},c);if(c=u.pending,!!u.adopt)return DA(n,a,u.adopt),u.adopt}}function DA(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
+    entries(ji(r)),...o].filter(([c])=>!Object.values(s).includes(c));Y((0,Gt.join)(r,Xc),JSON.stringify(Object.fromEntries(a))),tn((0,Gt.join)(r,zc),"");let d=c=>c.
+    map(l=>s[l]);Kh(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var FA=1e3,$i=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new Q(FA);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
     e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,plan:n,clock:r,log:s,transport:o}=this.
-    context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:l,memory:u}=$h(
+    context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:l,memory:u}=qh(
     d,this.memory,r.now());this.memory=u,this.hooks.requestRestart(u.restartReason,a);for(let p of l)s(g("address-repair",{order:p,master:c})),p==="reconnect-to-mas\
     ter"?await i?.replyTo(["CLIENT","KILL","TYPE","master"]):this.hooks.reapplyRole()}async observe(){let{plan:e,memberNames:n}=this.context,{canonical:r,isFormer:s}=n,
     o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),d=o(await i())??a?.master,l=(d===void 0?void 0:
     (await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i();return{usage:{replica:u!==void 0&&d!==e.me&&o(u)===d&&d!==void 0?{usesFormerMaster:s(
     u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).includes(e.me)},sentinel:a,isChangingMaster:this.
     hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r,transport:s}=this.context;if(!n.hasSentinel)return;let o=await s.
-    askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||!i)return;let{host:a}=dt(o).master;return{master:r.canonical(a),isOutdated:Gh(e.runDir)||r.isFormer(
-    a),listsFormerReplica:ct(i).some(d=>r.isFormer(d.host))}}async info(e){let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persis\
-    tence"]);return typeof n=="string"?Gs(n):void 0}};var Xh=1e4,MA=5e3;function zh(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=MA?Hc({staleVoteSince:o},
+    askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||!i)return;let{host:a}=at(o).master;return{master:r.canonical(a),isOutdated:Jh(e.runDir)||r.isFormer(
+    a),listsFormerReplica:dt(i).some(d=>r.isFormer(d.host))}}async info(e){let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persis\
+    tence"]);return typeof n=="string"?Gs(n):void 0}};var ty=1e4,jA=5e3;function ny(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=jA?Qc({staleVoteSince:o},
     "waiting for a stale master_down vote to expire"):{memory:{},orders:[{do:"clear-votes"}],log:[g("sentinel-reconnects",{reason:"stale-votes"})],why:"clearing sta\
-    le master_down votes"}:Hc({},"the local Sentinel has no stale master_down vote"):Hc({},"the local Sentinel does not reply, considers the master down, or is in a\
-     failover")}function Hc(t,e){return{memory:t,orders:[],why:e}}var Fi=class{constructor(e,n=zh){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new J(Xh);tick(e){return this.schedule.startIfDue(
+    le master_down votes"}:Qc({},"the local Sentinel has no stale master_down vote"):Qc({},"the local Sentinel does not reply, considers the master down, or is in a\
+     failover")}function Qc(t,e){return{memory:t,orders:[],why:e}}var Wi=class{constructor(e,n=ny){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new Q(ty);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(e),this.schedule.due}poll(e){let{host:n}=this;n.askEntries(r=>{n.requestRestart(r.hasStalePeer?"stale-peer":void 0,e);let{
-    memory:s,orders:o,log:i=[],why:a}=this.decide({now:n.now(),...r},this.memory);this.memory=s,this.why=a;for(let d of i)n.log(d);o.length>0&&n.clearVotes()})}};var OA=1e4,xA="0".repeat(40),ji=class{constructor(e,n){this.context=e;this.requestRestart=n}context;requestRestart;get sentinelRuns(){return this.context.observed.
+    memory:s,orders:o,log:i=[],why:a}=this.decide({now:n.now(),...r},this.memory);this.memory=s,this.why=a;for(let d of i)n.log(d);o.length>0&&n.clearVotes()})}};var $A=1e4,WA="0".repeat(40),Ui=class{constructor(e,n){this.context=e;this.requestRestart=n}context;requestRestart;get sentinelRuns(){return this.context.observed.
     sentinel.state==="running"}now(){return this.context.clock.now()}log(e){this.context.log(e)}async askEntries(e){let{transport:n}=this.context,[r,s]=await Promise.
-    all([n.askSentinel("MASTER"),n.askSentinel("SENTINELS")]),o=dt(r),i=o.master.flags.join(",")==="master",a=K(s)&&s.some(c=>PA(this.context,c)),d=i&&(a||await this.
-    listsStaleReplica(o));e({seesMasterUp:i,others:Rr(s).map(({flags:c})=>c),hasStalePeer:d})}async clearVotes(){let{plan:e,settings:n,transport:r}=this.context,{masterName:s,
-    redisPort:o}=n,i=r.sentinels.link(e.nearest),a=Rr(await r.askSentinel("SENTINELS"));for(let{id:d,host:c,port:l}of a.filter(({flags:u})=>u.includes("master_down"))){
-    let u=[xA,d].map(p=>[c,l,p,0,s,e.me,o,0]);await i?.runAll(u.map(p=>["PUBLISH","__sentinel__:hello",p.join(",")]))}}async listsStaleReplica(e){let{plan:n,memberNames:r,
+    all([n.askSentinel("MASTER"),n.askSentinel("SENTINELS")]),o=at(r),i=o.master.flags.join(",")==="master",a=K(s)&&s.some(c=>UA(this.context,c)),d=i&&(a||await this.
+    listsStaleReplica(o));e({seesMasterUp:i,others:wr(s).map(({flags:c})=>c),hasStalePeer:d})}async clearVotes(){let{plan:e,settings:n,transport:r}=this.context,{masterName:s,
+    redisPort:o}=n,i=r.sentinels.link(e.nearest),a=wr(await r.askSentinel("SENTINELS"));for(let{id:d,host:c,port:l}of a.filter(({flags:u})=>u.includes("master_down"))){
+    let u=[WA,d].map(p=>[c,l,p,0,s,e.me,o,0]);await i?.runAll(u.map(p=>["PUBLISH","__sentinel__:hello",p.join(",")]))}}async listsStaleReplica(e){let{plan:n,memberNames:r,
     transport:s}=this.context;if(e.replicaCount<n.servers.length)return!1;let o=await s.askSentinel("REPLICAS"),a=await s.servers.link(r.canonical(e.master.host))?.
-    replyTo(["INFO","replication"]);if(!o||!a)return!1;let d=fd(z(String(a)));return ct(o).filter(c=>c.flags.includes("s_down")&&!Ai(this.context,c)).some(({host:c,
-    port:l})=>!d.some(u=>u.host===c&&u.port===l))}};function PA(t,e){let n=Ae(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!Ei(t,r)&&Number(n.get("last-h\
-    ello-message"))>OA}var ty=require("node:fs"),ny=require("node:path");function $i(t,e){let n=Qh(t),r=Qh(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Jh(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function Qh(t){return t.split("-",1).join().split(".").map(Number)}var kA={"hide-user-data-from-log":{version:"7.4.0"},"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"red\
+    replyTo(["INFO","replication"]);if(!o||!a)return!1;let d=wd(X(String(a)));return dt(o).filter(c=>c.flags.includes("s_down")&&!xi(this.context,c)).some(({host:c,
+    port:l})=>!d.some(u=>u.host===c&&u.port===l))}};function UA(t,e){let n=Me(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!Mi(t,r)&&Number(n.get("last-h\
+    ello-message"))>$A}var dy=require("node:fs"),cy=require("node:path");function ds(t,e){let n=ry(t),r=ry(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function sy(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    function ry(t){return t.split("-",1).join().split(".").map(Number)}var BA={"hide-user-data-from-log":{version:"7.4.0"},"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"red\
     is",version:"8.6.0"},"repl-rdb-channel":{engine:"redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replica\
-    tion-enabled":{engine:"valkey",version:"9.1.1"}},Zh={redis:"8.2.2",valkey:"8.1.4"};function IA(t){return kA[t]}function TA(t,e,n){let r=IA(t);return!r||(r.engine??
-    e)===e&&$i(n,r.version)}function ey(t,e,n){let r=t.split(`
-    `),s=o=>[o,o.split(" ",1).join()].every(i=>TA(i,e,n));return r.filter(s).join(`
-    `)}var _A=5e3,Wi=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,ty.readFileSync)((0,ny.join)(e.settings.configDir,"redis.conf"),"u\
+    tion-enabled":{engine:"valkey",version:"9.1.1"}},oy={redis:"8.2.2",valkey:"8.1.4"};function HA(t){return BA[t]}function VA(t,e,n){let r=HA(t);return!r||(r.engine??
+    e)===e&&ds(n,r.version)}function iy(t,e,n){let r=t.split(`
+    `),s=o=>[o,o.split(" ",1).join()].every(i=>VA(i,e,n));return r.filter(s).join(`
+    `)}var qA={hexpire:"7.4.0",hexpireat:"7.4.0",hpexpire:"7.4.0",hpexpireat:"7.4.0",hsetex:"8.0.0",hgetex:"8.0.0"};function ay(t,e){return t.replace(/ -(h[a-z]+)(?= |$)/g,
+    (n,r)=>ds(e,qA[r]??e)?n:"")}var GA=5e3,Bi=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,dy.readFileSync)((0,cy.join)(e.settings.configDir,"redis.conf"),"u\
     tf8"))}context;isConfigured;settledRun;retryAt=-1/0;tick(e){let{run:n}=this.context.observed.server,r=this.context.transport.localServer;return!this.isConfigured&&
-    n!==this.settledRun&&e>=this.retryAt&&r&&(this.retryAt=e+_A,this.enable(r).then(s=>{s&&(this.settledRun=n)})),1/0}async enable(e){let{engine:n}=this.context.settings,
-    r=await e.replyTo(["INFO","server"]),s=z(String(r)).get(`${n}_version`);if(s===void 0)return!1;let o=Zh[n];if(!$i(s,o))return this.giveUp(`it can crash versions\
+    n!==this.settledRun&&e>=this.retryAt&&r&&(this.retryAt=e+GA,this.enable(r).then(s=>{s&&(this.settledRun=n)})),1/0}async enable(e){let{engine:n}=this.context.settings,
+    r=await e.replyTo(["INFO","server"]),s=X(String(r)).get(`${n}_version`);if(s===void 0)return!1;let o=oy[n];if(!ds(s,o))return this.giveUp(`it can crash versions\
      before ${o}`);let i=await e.request(["CONFIG","SET","activedefrag","yes"]);return i.kind!=="error"||i.message.startsWith("BUSY")?i.kind==="reply":this.giveUp(i.
-    message)}giveUp(e){return this.context.log(g("defragmentation-off",{reason:e})),!0}};var Bi=require("node:fs"),us=require("node:fs/promises"),ls=require("node:path");var ry=5e3,cs=2e3,NA="keep-settings",Ui=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Bi.readFileSync)((0,ls.join)(s.configDir,
-    i),"utf8");r.hasServer&&(this.expectedServer=Df(o("redis.conf"))),r.hasSentinel&&(this.expectedSentinel=Ff(o("sentinel.conf"),s.quorum))}context;host;checks=new J(
-    ry);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
-    ...r})=>{let s=r.isRestored?si*1e3:2*ry;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
+    message)}giveUp(e){return this.context.log(g("defragmentation-off",{reason:e})),!0}};var Vi=require("node:fs"),us=require("node:fs/promises"),ls=require("node:path");var ly=5e3,cs=2e3,YA="keep-settings",Hi=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Vi.readFileSync)((0,ls.join)(s.configDir,
+    i),"utf8");r.hasServer&&(this.expectedServer=qf(o("redis.conf"))),r.hasSentinel&&(this.expectedSentinel=Gf(o("sentinel.conf"),s.quorum))}context;host;checks=new Q(
+    ly);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
+    ...r})=>{let s=r.isRestored?Jr*1e3:2*ly;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
     n=>this.host.log(W(`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.context.transport.localServer;if(!this.expectedServer||!e)
     return;let n=[...this.expectedServer.keys()].filter(d=>d!=="appendonly"||!this.host.overridesAof()),r=this.host.followerRole(),s=await e.request(["CONFIG","GET",
-    ...n,Gn],cs);if(s.kind!=="reply")return;let o=Ae(s.reply);r&&r===this.host.followerRole()&&await this.reapplyIfChanged("role",o,Gn,jo(r.skipsRejected===!0));let i=Gr(
+    ...n,Gn],cs);if(s.kind!=="reply")return;let o=Me(s.reply);r&&r===this.host.followerRole()&&await this.reapplyIfChanged("role",o,Gn,Bo(r.skipsRejected===!0));let i=qr(
     this.expectedServer,o);await this.restore(e,["CONFIG","SET"],i);let a=i.find(({setting:d})=>d==="replica-read-only");a&&this.changes.get(a.setting)?.isRestored&&
-    this.host.wasWritable()}async reapplyIfChanged(e,n,r,s){for(let o of Gr(new Map([[r,s]]),n))await this.handle(o,async()=>(this.host.reapply(e),!0))}async checkSentinel(){
+    this.host.wasWritable()}async reapplyIfChanged(e,n,r,s){for(let o of qr(new Map([[r,s]]),n))await this.handle(o,async()=>(this.host.reapply(e),!0))}async checkSentinel(){
     let{plan:e,settings:n,transport:r}=this.context,s=r.sentinels.link(e.nearest);if(!this.expectedSentinel||s?.connectedSince===void 0)return;let o=this.host.downAfter(),
-    [i,a]=await Promise.all([s.request(["SENTINEL","MASTER",n.masterName],cs),s.request(["SENTINEL","DEBUG"],cs)]);if(a.kind==="reply"){let l=Gr(Ae(n.sentinelDebug),
-    Ae(a.reply));await this.restore(s,["SENTINEL","DEBUG"],l)}if(i.kind==="reply"){let l=Ae(i.reply);o!==void 0&&o===this.host.downAfter()&&await this.reapplyIfChanged(
-    "down-after",l,Lf,String(o));let p=Gr(this.expectedSentinel,l);await this.restore(s,["SENTINEL","SET",n.masterName],p),l.get("flags")?.includes("s_down")&&await this.
+    [i,a]=await Promise.all([s.request(["SENTINEL","MASTER",n.masterName],cs),s.request(["SENTINEL","DEBUG"],cs)]);if(a.kind==="reply"){let l=qr(Me(n.sentinelDebug),
+    Me(a.reply));await this.restore(s,["SENTINEL","DEBUG"],l)}if(i.kind==="reply"){let l=Me(i.reply);o!==void 0&&o===this.host.downAfter()&&await this.reapplyIfChanged(
+    "down-after",l,Vf,String(o));let p=qr(this.expectedSentinel,l);await this.restore(s,["SENTINEL","SET",n.masterName],p),l.get("flags")?.includes("s_down")&&await this.
     checkSentinelLogin(s)}let d=i.kind==="error"&&i.message.includes("No such master"),c=d&&this.wasRemoved;this.wasRemoved=d,c&&await this.handle({setting:"monitor",
     found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelLogin(e){let{settings:n,passwords:r}=this.context,s=await(0,us.readFile)((0,ls.join)(
-    n.dataDir,"sentinel","sentinel.conf"),"utf8"),o=[r.used,r.accepted].map(i=>Y(n,"sentinel",i));for(let i of["user","password"]){let a=i==="user"?"auth-user":"aut\
-    h-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",l=c]=o.map(f=>f[i]);if([c,l].some(f=>[f,nt(f)].includes(d)))continue;let u=["SENTI\
-    NEL","SET",n.masterName,a,c],p={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(p,()=>e.runAll([u],cs))}}async monitorAgain(){let{
-    dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,ls.join)(e,"sentinel","sentinel.conf"),i=this.context.observed.sentinels.get(this.context.
-    plan.nearest)?.view,a=this.context.clock.now();if(i){let{currentEpoch:d}=Qs(await(0,us.readFile)(o,"utf8"),n),c=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,`\
+    n.dataDir,"sentinel","sentinel.conf"),"utf8"),o=[r.used,r.accepted??r.used].map(i=>ce("sentinel",i));for(let i of["user","password"]){let a=i==="user"?"auth-use\
+    r":"auth-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",l=c]=o.map(f=>f[i]);if([c,l].some(f=>[f,At(f)].includes(d)))continue;let u=[
+    "SENTINEL","SET",n.masterName,a,c],p={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(p,()=>e.runAll([u],cs))}}async monitorAgain(){
+    let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,ls.join)(e,"sentinel","sentinel.conf"),i=this.context.observed.sentinels.get(this.context.
+    plan.nearest)?.view,a=this.context.clock.now();if(i){let{currentEpoch:d}=Uo(await(0,us.readFile)(o,"utf8"),n),c=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,`\
     sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${d}`];await(0,us.appendFile)(o,`
     ${c.join(`
     `)}
     `)}return this.host.requestRestart("monitor-removed",a),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],cs))}async handle(e,n){
-    let{settings:r,clock:s}=this.context,o=!(0,Bi.existsSync)((0,ls.join)(r.runDir,NA))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
-    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var qc=require("node:net"),Gc=require("node:path");var wn=require("node:crypto"),ay=require("node:fs"),dy=require("node:net"),Hi=require("node:path");var CA="Create the Secret, or add the missing key to it",LA="1.3.6.1.5.5.7.3.1",DA="1.3.6.1.5.5.7.3.2";function tr(t,e){let n={};for(let[i,a]of Object.entries(re))
-    try{n[i]=(0,ay.readFileSync)((0,Hi.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,Hi.join)(t,a)} cannot be read (${c}). Make it read\
-    able for the pod's group`}:{missing:!0,fault:`${(0,Hi.join)(t,a)} is missing. ${CA}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:FA({cert:r,key:s,ca:o},
-    e)}}catch(i){return{fault:i.message}}}function FA(t,{host:e,asClient:n,now:r}){let s=sy(t.cert,re.cert),o=sy(t.ca,re.ca),[i]=s;if(!i.checkPrivateKey(jA(t.key)))
-    throw new Error(`${re.key} does not match the certificate in ${re.cert}. Use the key that the certificate was issued for`);let a=$A(s,o);for(let c of a)WA(c,r);
-    UA(i,e),BA(i,n);let d=(0,wn.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
-    parse(c)))}}function sy(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
-    o PEM certificate (-----BEGIN CERTIFICATE-----)`);return n.map((r,s)=>{try{return new wn.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is\
-     damaged`)}})}function jA(t){if(t.includes("ENCRYPTED"))throw new Error(`${re.key} has a passphrase. Store the key unencrypted`);try{return(0,wn.createPrivateKey)(
-    t)}catch{throw new Error(`${re.key} contains no PEM private key`)}}function $A(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>oy(d,o));
+    let{settings:r,clock:s}=this.context,o=!(0,Vi.existsSync)((0,ls.join)(r.runDir,YA))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
+    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var Zc=require("node:net"),el=require("node:path");var bn=require("node:crypto"),my=require("node:fs"),hy=require("node:net"),qi=require("node:path");var KA="Create the Secret, or add the missing key to it",XA="1.3.6.1.5.5.7.3.1",zA="1.3.6.1.5.5.7.3.2";function tr(t,e){let n={};for(let[i,a]of Object.entries(ne))
+    try{n[i]=(0,my.readFileSync)((0,qi.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,qi.join)(t,a)} cannot be read (${c}). Make it read\
+    able for the pod's group`}:{missing:!0,fault:`${(0,qi.join)(t,a)} is missing. ${KA}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:QA({cert:r,key:s,ca:o},
 immutable: true
 ---
 apiVersion: v1
@@ -1102,700 +1102,706 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application-agent-a98154c8
+  name: application-agent-843f07d7
 data:
   agent.cjs.part2: |
-    if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&oy(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
-    `no CA in ${re.ca} has signed the certificate in ${re.cert}, whose issuer is ${uy(r)}. Add the root CA to ${re.ca}, and append any intermediate CAs to the certi\
-    ficate`)}function oy(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function WA({validFrom:t,validTo:e,subject:n},r){let s=`the certifi\
-    cate ${uy(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${iy(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${iy(t)}. W\
-    ait, or correct the node's clock`)}function cy({cert:t},e){return ly(new wn.X509Certificate(t),e)}function ly(t,e){return((0,dy.isIP)(e)===0?t.checkHost(e):t.checkIP(
-    e))!==void 0}function UA(t,e){if(ly(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
-    not include this pod's host name ${e}. Its names are ${r}`)}function BA({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(LA))throw new Error("the \
-    certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(DA))throw new Error("the certificate is not valid for a cli\
+    e)}}catch(i){return{fault:i.message}}}function QA(t,{host:e,asClient:n,now:r}){let s=uy(t.cert,ne.cert),o=uy(t.ca,ne.ca),[i]=s;if(!i.checkPrivateKey(JA(t.key)))
+    throw new Error(`${ne.key} does not match the certificate in ${ne.cert}. Use the key that the certificate was issued for`);let a=ZA(s,o);for(let c of a)eM(c,r);
+    tM(i,e),nM(i,n);let d=(0,bn.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
+    parse(c)))}}function uy(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
+    o PEM certificate (-----BEGIN CERTIFICATE-----)`);return n.map((r,s)=>{try{return new bn.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is\
+     damaged`)}})}function JA(t){if(t.includes("ENCRYPTED"))throw new Error(`${ne.key} has a passphrase. Store the key unencrypted`);try{return(0,bn.createPrivateKey)(
+    t)}catch{throw new Error(`${ne.key} contains no PEM private key`)}}function ZA(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>py(d,o));
+    if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&py(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
+    `no CA in ${ne.ca} has signed the certificate in ${ne.cert}, whose issuer is ${Sy(r)}. Add the root CA to ${ne.ca}, and append any intermediate CAs to the certi\
+    ficate`)}function py(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function eM({validFrom:t,validTo:e,subject:n},r){let s=`the certifi\
+    cate ${Sy(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${fy(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${fy(t)}. W\
+    ait, or correct the node's clock`)}function yy({cert:t},e){return gy(new bn.X509Certificate(t),e)}function gy(t,e){return((0,hy.isIP)(e)===0?t.checkHost(e):t.checkIP(
+    e))!==void 0}function tM(t,e){if(gy(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
+    not include this pod's host name ${e}. Its names are ${r}`)}function nM({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(XA))throw new Error("the \
+    certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(zA))throw new Error("the certificate is not valid for a cli\
     ent. Issue it with extendedKeyUsage clientAuth as well, or remove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}
-    function iy(t){return new Date(t).toISOString().replace(".000Z","Z")}function uy(t){return`'${(t??"").split(`
-    `).join(", ")}'`}function py(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var Vi=1,Vc="in use";function fy(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
-    function qi(t){return py(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),Vi)}var my=5e3;function hy(){return{polledAt:Number.NEGATIVE_INFINITY}}function yy(t,e){let{current:n,polledAt:r,server:s,sentinel:o,announcesAddresses:i}=t;if(e.settled===
-    n&&!i)return{memory:e,orders:[],why:Vc};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let a=!t.hasServer||
+    function fy(t){return new Date(t).toISOString().replace(".000Z","Z")}function Sy(t){return`'${(t??"").split(`
+    `).join(", ")}'`}function vy(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var Gi=1,Jc="in use";function wy(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
+    function Yi(t){return vy(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),Gi)}var by=5e3;function Ry(){return{polledAt:Number.NEGATIVE_INFINITY}}function Ey(t,e){let{current:n,polledAt:r,server:s,sentinel:o,announcesAddresses:i}=t;if(e.settled===
+    n&&!i)return{memory:e,orders:[],why:Jc};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let a=!t.hasServer||
     s===n,d=[{do:"poll"}];if(!a&&s!==void 0&&d.unshift({do:"load"}),t.sentinelRuns&&(o!==n||i)){if(o===void 0)return{memory:{polledAt:r},orders:d,why:"it is not kno\
     wn yet which certificate the local Sentinel uses"};let c=t.isSentinelUntrusted?"untrusted-certificate":"new-certificate";return{memory:{polledAt:r,restartReason:o===
     n?"announces-ip-addresses":c},orders:d,why:"the local Sentinel restarts when it is its turn, and all other Sentinels are healthy"}}return a?{memory:{settled:n,polledAt:r},
-    orders:[],log:[g("certificate-in-use",{id:n})],why:Vc}:{memory:{polledAt:r},orders:d,why:"the server is loading the certificate"}}var Gi=class{constructor(e,n=yy){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=hy();schedule=new J(my);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;inUse={};tick(e){
+    orders:[],log:[g("certificate-in-use",{id:n})],why:Jc}:{memory:{polledAt:r},orders:d,why:"the server is loading the certificate"}}var Ki=class{constructor(e,n=Ey){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=Ry();schedule=new Q(by);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;inUse={};tick(e){
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,inUse:s}=this,{hasServer:o,hasSentinel:i}=n.plan,
     a=i&&n.sentinelRuns,d=a&&n.announcesAddresses,c={...s,current:e,polledAt:r,hasServer:o,sentinelRuns:a,announcesAddresses:d},{memory:l,orders:u,log:p=[],why:f}=this.
     decide(c,this.memory);this.memory=l,this.why=f,n.requestRestart(l.restartReason,l.polledAt);for(let m of p)n.log(m);for(let m of u)m.do==="load"?n.loadCertificate():
-    this.poll()}poll(){if(this.isPolling)return;this.isPolling=!0;let e=this.host.now();this.host.askCertificates(n=>{this.isPolling=!1,this.inUse=n,this.polledAt=e})}};var Yi=864e5,HA=14*Yi,Ki=class{constructor(e,n,r){this.context=e;this.tlsStore=n;this.requestRestart=r;this.stamp=this.readStamp()}context;tlsStore;requestRestart;driver=new Gi(
+    this.poll()}poll(){if(this.isPolling)return;this.isPolling=!0;let e=this.host.now();this.host.askCertificates(n=>{this.isPolling=!1,this.inUse=n,this.polledAt=e})}};var Xi=864e5,rM=14*Xi,zi=class{constructor(e,n,r){this.context=e;this.tlsStore=n;this.requestRestart=r;this.stamp=this.readStamp()}context;tlsStore;requestRestart;driver=new Ki(
     this);ignored;stamp="";replicas=[];warnedAt=-1/0;get status(){return{why:this.driver.why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.
-    floor((this.tlsStore.current.expiresAt-Date.now())/Yi*10)/10,...this.ignored!==void 0&&{ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.
+    floor((this.tlsStore.current.expiresAt-Date.now())/Xi*10)/10,...this.ignored!==void 0&&{ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.
     context.plan}get sentinelRuns(){return this.context.observed.sentinel.state==="running"}get announcesAddresses(){let{plan:e,memberNames:n,transport:r}=this.context,
-    {master:s}=r.sentinels.reportedBy(e.nearest);return(s===void 0?this.replicas:[s,...this.replicas]).some(i=>(0,qc.isIP)(i)!==0&&(0,qc.isIP)(n.canonical(i))===0)}now(){
+    {master:s}=r.sentinels.reportedBy(e.nearest);return(s===void 0?this.replicas:[s,...this.replicas]).some(i=>(0,Zc.isIP)(i)!==0&&(0,Zc.isIP)(n.canonical(i))===0)}now(){
     return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.context.settings.tls?.transition&&this.readReplicas(),
-    this.tlsStore.current.id}async readReplicas(){this.replicas=ct(await this.context.transport.askSentinel("REPLICAS")).map(({host:e})=>e)}readFiles(){let e=this.readStamp();
+    this.tlsStore.current.id}async readReplicas(){this.replicas=dt(await this.context.transport.askSentinel("REPLICAS")).map(({host:e})=>e)}readFiles(){let e=this.readStamp();
     if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;let{value:o,fault:i}=tr(s.dir,Zn(n,s));if(!o){
     i!==this.ignored&&r(g("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;return}if(this.ignored=void 0,o.id!==this.tlsStore.
     current.id)try{this.tlsStore.activate(o),r(g("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){this.stamp="",r(W(`certifica\
-    te: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>HA||e-this.warnedAt<Yi)return;this.warnedAt=e;let s=Number((r/Yi).toFixed(
+    te: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>rM||e-this.warnedAt<Xi)return;this.warnedAt=e;let s=Number((r/Xi).toFixed(
     1));this.context.log(g("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}async loadCertificate(){let{plan:e,log:n,transport:r}=this.context,s=Object.
-    entries(vd(this.tlsStore.config.dir)).flat(),o=await r.servers.link(e.me)?.request(["CONFIG","SET",...s]);o?.kind==="error"&&n(W(`the server rejected the new ce\
-    rtificate: ${o.message}`))}askCertificates(e){let n=N((0,Gc.join)(this.context.settings.dataDir,"sentinel","sentinel.conf"))??"",r=Ic(/^tls-cert-file .*$/m.exec(
+    entries(uc(this.tlsStore.config.dir)).flat(),o=await r.servers.link(e.me)?.request(["CONFIG","SET",...s]);o?.kind==="error"&&n(W(`the server rejected the new ce\
+    rtificate: ${o.message}`))}askCertificates(e){let n=N((0,el.join)(this.context.settings.dataDir,"sentinel","sentinel.conf"))??"",r=Fc(/^tls-cert-file .*$/m.exec(
     n)?.[0]??"");Promise.all([this.askServer(),this.isOwnAccepted()]).then(([s,o])=>e({server:s,sentinel:r,isSentinelUntrusted:!o}))}async askServer(){let{plan:e,transport:n}=this.
-    context,r=e.hasServer?n.servers.link(e.me):void 0;return Ic(String(await r?.replyTo(["CONFIG","GET","tls-cert-file"])))}async isOwnAccepted(){let{plan:e,settings:n,
-    endpointOf:r}=this.context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await Ye(s,["PING"],br,Ke)).kind!=="untrusted"}readStamp(){let e=this.
-    context.settings.tls?.dir??"";return Object.values(re).map(n=>yr((0,Gc.join)(e,n))).join(" ")}};var VA=1e3,gy=1e4,qA=2e3,GA=6e5,Sy=500;function vy(t,e){let{now:n,plan:r}=t,s=E(t);if(s?.role!=="master"||r.minReplicas===0)return h(YA,"this server is not a ma\
-    ster, or minReplicasToWrite is 0");let o=r.downAfter+VA;if(s.replicas.filter(({online:f,lagMs:m})=>f&&m<o).length>=r.minReplicas)return h(Yc(e,!0),"enough repli\
-    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:Sy};if(r.sentinels.filter(f=>!te(t.sentinels.get(f),n)).
-    length>=x(r.sentinels.length))return h(Yc(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
-    c>=GA;if(!u&&n-c>=gy)return h(Yc(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-l>=qA;return{memory:{hadReplicas:!0,sentAt:u?
+    context,r=e.hasServer?n.servers.link(e.me):void 0;return Fc(String(await r?.replyTo(["CONFIG","GET","tls-cert-file"])))}async isOwnAccepted(){let{plan:e,settings:n,
+    endpointOf:r}=this.context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await Ye(s,["PING"],vr,Ke)).kind!=="untrusted"}readStamp(){let e=this.
+    context.settings.tls?.dir??"";return Object.values(ne).map(n=>mr((0,el.join)(e,n))).join(" ")}};var sM=1e3,Ay=1e4,oM=2e3,iM=6e5,My=500;function xy(t,e){let{now:n,plan:r}=t,s=R(t);if(s?.role!=="master"||r.minReplicas===0)return h(aM,"this server is not a ma\
+    ster, or minReplicasToWrite is 0");let o=r.downAfter+sM;if(s.replicas.filter(({online:f,lagMs:m})=>f&&m<o).length>=r.minReplicas)return h(tl(e,!0),"enough repli\
+    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:My};if(r.sentinels.filter(f=>!Z(t.sentinels.get(f),n)).
+    length>=O(r.sentinels.length))return h(tl(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
+    c>=iM;if(!u&&n-c>=Ay)return h(tl(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-l>=oM;return{memory:{hadReplicas:!0,sentAt:u?
     n:c,droppedAt:p?n:l,isSentinelStopped:!0},orders:p?[{do:"drop-clients"}]:[],needs:a,why:"isolated: redirecting clients to the other side of the partition",log:u?
-    [g("clients-redirected",{seconds:gy/1e3,reason:"master-isolated"})]:void 0,again:Sy}}var YA={};function Yc(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
-    hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var KA=2e3,wy=150;function Xi({realNow:t,wallClockOffset:e=0}){return Cn(t+e)}function by(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=x(r.sentinels.
-    length),c=L(t,i),l=v=>({...h(v,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Fs(t,i))return h({...e,outcome:"failed"},"a Sentinel is\
-     performing the failover");if(s-i>=KA)return h({...e,outcome:"failed"},kn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Xi(t))return h({...e,outcome:"failed"},"a\
-     Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let v=u.every(P=>P.askedAt>=i||te(P,s,wy));if(c.
-    answered<d||!(r.strict||v))return l(e);let R={epoch:Math.max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(R),orders:[{do:"ask-votes",epoch:R.epoch,number:R.
-    number}]}}let p=v=>v.vote?.order===a&&(r.strict||T(v,i)),f=u.filter(p).flatMap(({vote:v})=>v??[]),m=f.filter(({leader:v,epoch:R})=>v===o&&R===e.epoch).length;if(m>=
-    d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=u.filter(v=>!p(v)&&v.contact==="answered"&&!te(v,s,wy));if(f.length<d||m+y.length>=d)return l(
-    e);let S=Math.max(e.epoch,...f.map(v=>v.epoch))+1,b=f.filter(v=>v.epoch>=e.epoch&&v.leader!==o),A=b.some(({leader:v})=>b.filter(R=>R.leader===v).length>=d&&v!==
-    "*"&&!(r.strict&&r.sentinelIds.includes(v)));return h({epoch:S,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var XA=16e3,zA=1e3,zi={own:250,servers:250},nr=h(void 0,"the master makes progress, or this pod cannot judge that");function Ry(t,e,n){let{plan:r}=t,s=E(t);if(!n||
-    (s?s.role!=="replica"||s.loading:n.server!=="stopped"))return nr;let{epoch:o,master:i,isWritable:a}=JA(t,n);if(!a||i===void 0||i===r.ordinal||n.ballot.epoch>o)return nr;
-    let d=e?.epoch===o?e:void 0,c=!s||!zt(s);return!(c&&!ZA(t,s,i))&&!eM(t,n,i,d)?!c&&j(t,i)?nr:{...nr,needs:{servers:c?500:1e3}}:tM(t,n,i)?nr:QA(t,d,o,i)}function QA(t,e,n,r){
-    let{now:s}=t,o=E(t),i=D(t,r),a=Ey(t),d=e&&{...e,waitedMs:e.waitedMs+nM(t,e.countedAt)};if(d&&rM(t,d,a))return{...nr,needs:zi};let c=d??{epoch:n,since:s,waitedMs:0,
-    countedAt:s,fromOffset:a},l=Math.max(c.since,s-zA),u=o?.linkUp?I(t.servers.get(i??""),l):void 0,p={...c,countedAt:s,masterOffset:c.masterOffset??u?.offset};return p.
-    suspectsMaster||p.waitedMs<Ay(t,p,a)?h(p,"the replica waits for the master's writes",zi):{...h({...p,suspectsMaster:!0},"the master makes no progress",zi),log:[
-    g("master-suspected",{master:i,epoch:n,receivedBytes:Math.max(0,a-p.fromOffset)})]}}function JA(t,e){return e.server!=="stopped"||e.term.epoch===e.ballot.epoch?
-    e.term:(_(t).find(({term:n})=>n.epoch===e.ballot.epoch)??e).term}function ZA(t,e,n){let r=t.servers.get(D(t,n)??"");if(!r)return!0;let s=t.now-F;if(te(r,t.now)||
-    r.askedAt<s||r.contact==="refused")return!1;let o=I(r,s);if(!o)return!0;let i=o.replicas.some(({address:a})=>a===t.plan.me);return e&&!e.linkUp&&!i&&!j(t,n)?!1:
-    o.role==="master"&&!(e?.linkUp&&o.offset>(e.receivedOffset??e.offset))}function eM(t,e,n,r){let{plan:s,now:o}=t;if(!(s.flowControl||s.holdsReplies)||!E(t)?.linkUp)
-    return!1;let i=j(t,n),a=t.servers.get(D(t,n)??"");return r&&a&&!Ne(a)&&Ey(t)<(r.masterOffset??1/0)?!0:i?!!(e.replication?.delaysReplies||e.replication?.lagging.
-    includes(e.ordinal)):te(a,o)}function Ey(t){let e=E(t);return e?.receivedOffset??e?.offset??0}function tM(t,e,n){let r=[e,..._(t)].map(({ordinal:i})=>i);if(!be(
-    r,t.plan.servers.length))return!0;let{server:s,isStopping:o}=j(t,n)??{};return o&&s==="running"&&!t.plan.holdsReplies?!0:s==="busy"||s==="unresponsive"&&Kn(t,e)}
-    function nM(t,e){let{now:n,server:r,busySince:s}=t,o=C(t);if(r.state!=="running"||!o)return n-e;if(s!==void 0)return 0;let i=(d,c)=>Math.max(0,c-Math.max(d+zi.own,
-    e)),a=i(o.askedAt,o.answeredAt??e)+i(o.pendingSince??n,n);return Math.max(0,n-e-a)}function rM(t,e,n){let{waitedMs:r,fromOffset:s,masterOffset:o=1/0}=e;if(n>=o&&
-    r<=t.plan.maxLag)return!0;let i=Math.max(r,Ay(t,e,n));return n-s>=XA*i/1e3}function Ay({plan:t},{fromOffset:e},n){return t.holdsReplies||n<=e?t.downAfter:2*t.downAfter}
-    function My(t,e){if(e.suspectedEpoch!==e.ballot.epoch||e.server!=="running")return!1;let n=[e,..._(t)].filter(o=>o.suspectedEpoch===e.suspectedEpoch),{servers:r,
-    quorum:s}=t.plan;return n.length>=Math.max(x(r.length),Math.min(s,r.length-1))}var sM=5e3,oM=3e3,iM=2e3,aM=1e3;function Oy(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:j(t,n.master,1.2*Rt);if(a&&cM(a,n,i))return h({reason:"server-\
+    [g("clients-redirected",{seconds:Ay/1e3,reason:"master-isolated"})]:void 0,again:My}}var aM={};function tl(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
+    hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var dM=2e3,Oy=150;function Qi({realNow:t,wallClockOffset:e=0}){return $n(t+e)}function ky(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=O(r.sentinels.
+    length),c=L(t,i),l=b=>({...h(b,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Ds(t,i))return h({...e,outcome:"failed"},"a Sentinel is\
+     performing the failover");if(s-i>=dM)return h({...e,outcome:"failed"},kn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Qi(t))return h({...e,outcome:"failed"},"a\
+     Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let b=u.every(_=>_.askedAt>=i||Z(_,s,Oy));if(c.
+    answered<d||!(r.strict||b))return l(e);let E={epoch:Math.max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(E),orders:[{do:"ask-votes",epoch:E.epoch,number:E.
+    number}]}}let p=b=>b.vote?.order===a&&(r.strict||I(b,i)),f=u.filter(p).flatMap(({vote:b})=>b??[]),m=f.filter(({leader:b,epoch:E})=>b===o&&E===e.epoch).length;if(m>=
+    d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=u.filter(b=>!p(b)&&b.contact==="answered"&&!Z(b,s,Oy));if(f.length<d||m+y.length>=d)return l(
+    e);let S=Math.max(e.epoch,...f.map(b=>b.epoch))+1,w=f.filter(b=>b.epoch>=e.epoch&&b.leader!==o),A=w.some(({leader:b})=>w.filter(E=>E.leader===b).length>=d&&b!==
+    "*"&&!(r.strict&&r.sentinelIds.includes(b)));return h({epoch:S,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var cM=16e3,lM=1e3,Ji={own:250,servers:250},nr=h(void 0,"the master makes progress, or this pod cannot judge that");function Py(t,e,n){let{plan:r}=t,s=R(t);if(!n||
+    (s?s.role!=="replica"||s.loading:n.server!=="stopped"))return nr;let{epoch:o,master:i,isWritable:a}=pM(t,n);if(!a||i===void 0||i===r.ordinal||n.ballot.epoch>o)return nr;
+    let d=e?.epoch===o?e:void 0,c=!s||!Zt(s);return!(c&&!fM(t,s,i))&&!mM(t,n,i,d)?!c&&j(t,i)?nr:{...nr,needs:{servers:c?500:1e3}}:hM(t,n,i)?nr:uM(t,d,o,i)}function uM(t,e,n,r){
+    let{now:s}=t,o=R(t),i=D(t,r),a=Iy(t),d=e&&{...e,waitedMs:e.waitedMs+yM(t,e.countedAt)};if(d&&gM(t,d,a))return{...nr,needs:Ji};let c=d??{epoch:n,since:s,waitedMs:0,
+    countedAt:s,fromOffset:a},l=Math.max(c.since,s-lM),u=o?.linkUp?P(t.servers.get(i??""),l):void 0,p={...c,countedAt:s,masterOffset:c.masterOffset??u?.offset};return p.
+    suspectsMaster||p.waitedMs<Ty(t,p,a)?h(p,"the replica waits for the master's writes",Ji):{...h({...p,suspectsMaster:!0},"the master makes no progress",Ji),log:[
+    g("master-suspected",{master:i,epoch:n,receivedBytes:Math.max(0,a-p.fromOffset)})]}}function pM(t,e){return e.server!=="stopped"||e.term.epoch===e.ballot.epoch?
+    e.term:(T(t).find(({term:n})=>n.epoch===e.ballot.epoch)??e).term}function fM(t,e,n){let r=t.servers.get(D(t,n)??"");if(!r)return!0;let s=t.now-F;if(Z(r,t.now)||
+    r.askedAt<s||r.contact==="refused")return!1;let o=P(r,s);if(!o)return!0;let i=o.replicas.some(({address:a})=>a===t.plan.me);return e&&!e.linkUp&&!i&&!j(t,n)?!1:
+    o.role==="master"&&!(e?.linkUp&&o.offset>(e.receivedOffset??e.offset))}function mM(t,e,n,r){let{plan:s,now:o}=t;if(!(s.flowControl||s.holdsReplies)||!R(t)?.linkUp)
+    return!1;let i=j(t,n),a=t.servers.get(D(t,n)??"");return r&&a&&!De(a)&&Iy(t)<(r.masterOffset??1/0)?!0:i?!!(e.replication?.delaysReplies||e.replication?.lagging.
+    includes(e.ordinal)):Z(a,o)}function Iy(t){let e=R(t);return e?.receivedOffset??e?.offset??0}function hM(t,e,n){let r=[e,...T(t)].map(({ordinal:i})=>i);if(!Re(r,
+    t.plan.servers.length))return!0;let{server:s,isStopping:o}=j(t,n)??{};return o&&s==="running"&&!t.plan.holdsReplies?!0:s==="busy"||s==="unresponsive"&&Kn(t,e)}function yM(t,e){
+    let{now:n,server:r,busySince:s}=t,o=C(t);if(r.state!=="running"||!o)return n-e;if(s!==void 0)return 0;let i=(d,c)=>Math.max(0,c-Math.max(d+Ji.own,e)),a=i(o.askedAt,
+    o.answeredAt??e)+i(o.pendingSince??n,n);return Math.max(0,n-e-a)}function gM(t,e,n){let{waitedMs:r,fromOffset:s,masterOffset:o=1/0}=e;if(n>=o&&r<=t.plan.maxLag)
+    return!0;let i=Math.max(r,Ty(t,e,n));return n-s>=cM*i/1e3}function Ty({plan:t},{fromOffset:e},n){return t.holdsReplies||n<=e?t.downAfter:2*t.downAfter}function _y(t,e){
+    if(e.suspectedEpoch!==e.ballot.epoch||e.server!=="running")return!1;let n=[e,...T(t)].filter(o=>o.suspectedEpoch===e.suspectedEpoch),{servers:r,quorum:s}=t.plan;
+    return n.length>=Math.max(O(r.length),Math.min(s,r.length-1))}var SM=5e3,vM=3e3,wM=2e3,bM=1e3;function Ny(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:j(t,n.master,1.2*wt);if(a&&EM(a,n,i))return h({reason:"server-\
     exited",isOwn:i},"the master's process has exited");if(a?.server==="stopped"&&!a.isPreparing)return h({reason:"server-exited",isOwn:i,afterMs:o.downAfter},"the \
-    master's process is not running");if(n.isWritable!==M(t)){let u=n.isWritable&&!(i&&pM(t))?aM:0,p={own:20,servers:20,reconnect:10};return h({reason:"phase-change\
-    d",preferred:n.master,isOwn:i,afterMs:u},"the phase has changed",p)}if(i)return n.isWritable?lM(t,n):Qi;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
-    return d?Qi:h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(My(
-    t,r))return h(c,"a majority of the servers receives nothing from the master");let l=d?o.downAfter+oM:void 0;return dM(t,n,{...c,afterMs:l},s)}function dM(t,e,n,r){
-    let{plan:s,now:o}=t,i=E(t),a=i!==void 0&&zt(i)&&!r;if(!(!a&&n.reason==="master-down"||T(t.sentinels.get(s.nearest),o-F)?.subjectivelyDown))return Qi;let c={sentinels:100,
-    servers:500};if(a&&Ne(t.servers.get(D(t,e.master)??""))||!Ji(t,e.epoch)){let{answered:u}=L(t,o-F),f=u<x(s.sentinels.length)?kn(t,u):"Waiting for the Sentinels t\
-    o agree";return h(void 0,`the master, server ${e.master}, does not reply. ${f}`,c)}return h(n,"a quorum of the Sentinels considers the master down",c)}function cM(t,{
+    master's process is not running");if(n.isWritable!==M(t)){let u=n.isWritable&&!(i&&xM(t))?bM:0,p={own:20,servers:20,reconnect:10};return h({reason:"phase-change\
+    d",preferred:n.master,isOwn:i,afterMs:u},"the phase has changed",p)}if(i)return n.isWritable?AM(t,n):Zi;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
+    return d?Zi:h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(_y(
+    t,r))return h(c,"a majority of the servers receives nothing from the master");let l=d?o.downAfter+vM:void 0;return RM(t,n,{...c,afterMs:l},s)}function RM(t,e,n,r){
+    let{plan:s,now:o}=t,i=R(t),a=i!==void 0&&Zt(i)&&!r;if(!(!a&&n.reason==="master-down"||I(t.sentinels.get(s.nearest),o-F)?.subjectivelyDown))return Zi;let c={sentinels:100,
+    servers:500};if(a&&De(t.servers.get(D(t,e.master)??""))||!ea(t,e.epoch)){let{answered:u}=L(t,o-F),f=u<O(s.sentinels.length)?kn(t,u):"Waiting for the Sentinels t\
+    o agree";return h(void 0,`the master, server ${e.master}, does not reply. ${f}`,c)}return h(n,"a quorum of the Sentinels considers the master down",c)}function EM(t,{
     epoch:e},n){if(t.server==="recovering")return!0;let r=n||t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&r&&!t.isLeading&&!t.isPreparing}
-    var Qi=h(void 0,"the master is up");function Ji({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=T(o,n-F);i?.subjectivelyDown&&i.epoch>=r&&s++}
-    return s>=e.quorum}function Zi(t,e,n){let{master:r,epoch:s}=L(t,n);return r!==e||Ji(t,s)?!1:[...t.sentinels.values()].flatMap(i=>T(i,n)??[]).some(i=>i.master===
-    r&&i.met&&!i.subjectivelyDown)}function lM(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=T(s,r-F);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
-    let i=Pr(t,o.master)===void 0?0:sM,d={reason:uM(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(d,`a Sen\
-    tinel reports ${o.master} as master`,{sentinels:200})}return Qi}function uM(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.strict)return!1;if(Q(t).some(d=>d.term.epoch>
-    e.epoch&&d.term.master!==n.ordinal))return!0;let o=r-F,i=I(t.servers.get(n.me),o)?.replicas??[],a=({master:d,epoch:c})=>c>e.epoch&&(Pr(t,d)??n.ordinal)!==n.ordinal&&
-    !i.some(({address:l,online:u,lagMs:p})=>l===d&&u&&p<=iM);return[...s.values()].flatMap(d=>T(d,o)??[]).some(a)}function pM(t){let e=E(t);return e?.role!=="replic\
-    a"?!1:Ve(t).every(n=>{let r=I(t.servers.get(n),t.now-F);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var fM=1e4,xy=750,mM={own:250,servers:250},hM=128,ps={samples:[],replicas:[]};function Py(t,e,n=!1){let{plan:r,agents:s,confirmed:o,now:i}=t,a=E(t);if(!a||a.role!==
+    var Zi=h(void 0,"the master is up");function ea({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=I(o,n-F);i?.subjectivelyDown&&i.epoch>=r&&s++}
+    return s>=e.quorum}function ta(t,e,n){let{master:r,epoch:s}=L(t,n);return r!==e||ea(t,s)?!1:[...t.sentinels.values()].flatMap(i=>I(i,n)??[]).some(i=>i.master===
+    r&&i.met&&!i.subjectivelyDown)}function AM(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=I(s,r-F);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
+    let i=Or(t,o.master)===void 0?0:SM,d={reason:MM(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(d,`a Sen\
+    tinel reports ${o.master} as master`,{sentinels:200})}return Zi}function MM(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.strict)return!1;if(z(t).some(d=>d.term.epoch>
+    e.epoch&&d.term.master!==n.ordinal))return!0;let o=r-F,i=P(t.servers.get(n.me),o)?.replicas??[],a=({master:d,epoch:c})=>c>e.epoch&&(Or(t,d)??n.ordinal)!==n.ordinal&&
+    !i.some(({address:l,online:u,lagMs:p})=>l===d&&u&&p<=wM);return[...s.values()].flatMap(d=>I(d,o)??[]).some(a)}function xM(t){let e=R(t);return e?.role!=="replic\
+    a"?!1:Ge(t).every(n=>{let r=P(t.servers.get(n),t.now-F);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var OM=1e4,Cy=750,kM={own:250,servers:250},PM=128,ps={samples:[],replicas:[]};function Ly(t,e,n=!1){let{plan:r,agents:s,confirmed:o,now:i}=t,a=R(t);if(!a||a.role!==
     "master"&&a.replicas.length===0)return h(ps,"not master");let{replicationId:d,offset:c}=a,l=e.replicationId===d?e:ps,u=C(t)?.answeredAt??i,p={offset:c,at:n&&e===
-    ps?Pe(t)-fs(r)-1:u},f=l.samples.at(-1)?.offset===c?l.samples:[...l.samples,p],m=[];for(let A of new Set([...r.servers.keys(),...s.keys()])){let v=l.replicas.find(
-    R=>R.ordinal===A);A!==r.ordinal&&m.push(yM(t,a,A,f,v))}m.sort((A,v)=>v.offset-A.offset);let y={replicationId:d,replicas:m,samples:gM(f,m.at(-1)?.offset??c)},S=o&&
-    o.replicas<r.minReplicas&&i-o.askedAt<xy;return m.some(({isAcknowledging:A,lagMs:v})=>A&&(S||v>=xy))?h(y,"a replica may be falling behind",mM):h(y,"no replica i\
-    s falling behind")}function yM(t,e,n,r,s){let o=D(t,n),i=Pe(t),a=fs(t.plan),d=e.replicas.filter(S=>S.online&&S.address===o),c=s?.offset??0,l=-1/0;for(let S of d)
-    c=Math.max(c,S.offset),S.offset>0&&(l=Math.max(l,i-S.lagMs-gt));let u=t.servers.get(o);u?.info?.linkUp&&u.info.replicationId===e.replicationId&&(c=Math.max(c,u.
+    ps?Ie(t)-fs(r)-1:u},f=l.samples.at(-1)?.offset===c?l.samples:[...l.samples,p],m=[];for(let A of new Set([...r.servers.keys(),...s.keys()])){let b=l.replicas.find(
+    E=>E.ordinal===A);A!==r.ordinal&&m.push(IM(t,a,A,f,b))}m.sort((A,b)=>b.offset-A.offset);let y={replicationId:d,replicas:m,samples:TM(f,m.at(-1)?.offset??c)},S=o&&
+    o.replicas<r.minReplicas&&i-o.askedAt<Cy;return m.some(({isAcknowledging:A,lagMs:b})=>A&&(S||b>=Cy))?h(y,"a replica may be falling behind",kM):h(y,"no replica i\
+    s falling behind")}function IM(t,e,n,r,s){let o=D(t,n),i=Ie(t),a=fs(t.plan),d=e.replicas.filter(S=>S.online&&S.address===o),c=s?.offset??0,l=-1/0;for(let S of d)
+    c=Math.max(c,S.offset),S.offset>0&&(l=Math.max(l,i-S.lagMs-yt));let u=t.servers.get(o);u?.info?.linkUp&&u.info.replicationId===e.replicationId&&(c=Math.max(c,u.
     info.offset),l=Math.max(l,u.infoAt)),c=Math.min(c,e.offset);let p=r.findIndex(S=>S.offset>c),f=r[p]?.at??1/0,m=Math.max(0,i-f),y=p<0?i:r[p-1]?.at??-1/0;return{ordinal:n,
     address:o,offset:c,lagMs:m,caughtUpAt:Math.max(y,s?.caughtUpAt??-1/0),isOnline:d.length>0,isAcknowledging:d.some(S=>S.lagMs<=a),isSlow:l>f,isLoading:d.length>0&&
-    d.every(S=>S.offset===0),isLagging:d.length>0&&m>(s?.isLagging?.75*a:a)}}function gM(t,e){let n=t.filter(({offset:i})=>i>e);if(n.length<=hM)return n;let r=i=>n.
-    at(-1).at-n[i].at+1,s=i=>r(i-1)/r(i+1),o=1;for(let i=2;i<n.length-1;i++)s(i)<s(o)&&(o=i);return n.toSpliced(o,1)}function fs({maxLag:t}){return t||fM}function ea({
-    replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var SM=1500;function ky(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=wM(t,e,s,r);return vM(t,e)?{epoch:s,
+    d.every(S=>S.offset===0),isLagging:d.length>0&&m>(s?.isLagging?.75*a:a)}}function TM(t,e){let n=t.filter(({offset:i})=>i>e);if(n.length<=PM)return n;let r=i=>n.
+    at(-1).at-n[i].at+1,s=i=>r(i-1)/r(i+1),o=1;for(let i=2;i<n.length-1;i++)s(i)<s(o)&&(o=i);return n.toSpliced(o,1)}function fs({maxLag:t}){return t||OM}function na({
+    replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var _M=1500;function Dy(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=CM(t,e,s,r);return NM(t,e)?{epoch:s,
     lagging:[],unpromotable:[],...a,delaysReplies:!0}:a}let o=j(t,n.term.master),i=o?.isLeading?o.replication:o?.replication??n.replication;return i?.epoch===s?i:void 0}
-    function vM({plan:t},e){let n=t.holdsReplies?ea(e,t):void 0;return n?.isSlow===!0&&n.lagMs>=t.maxLag/2}function wM(t,{replicas:e},n,r){let{minReplicas:s,maxLag:o,
-    persistent:i,holdsReplies:a}=t.plan,d=E(t),c=s>0?e.filter(({isLagging:p})=>p):[];if(r&&d&&i&&!a){let p=ta(e.filter(({lagMs:m})=>m>=SM)),f={id:d.replicationId,offset:d.
-    offset};return{epoch:n,lagging:ta(c),unpromotable:p,stoppedAt:f}}let l=e.find(({isOnline:p})=>p);if(!l||c.length===0)return;let u=c.filter(({isSlow:p,lagMs:f})=>p&&
-    (!l.isLagging||f-l.lagMs>o/2));return{epoch:n,lagging:ta(c),unpromotable:ta(u)}}function ta(t){return t.map(({ordinal:e})=>e).sort()}function Iy(t,e){let n=Math.
+    function NM({plan:t},e){let n=t.holdsReplies?na(e,t):void 0;return n?.isSlow===!0&&n.lagMs>=t.maxLag/2}function CM(t,{replicas:e},n,r){let{minReplicas:s,maxLag:o,
+    persistent:i,holdsReplies:a}=t.plan,d=R(t),c=s>0?e.filter(({isLagging:p})=>p):[];if(r&&d&&i&&!a){let p=ra(e.filter(({lagMs:m})=>m>=_M)),f={id:d.replicationId,offset:d.
+    offset};return{epoch:n,lagging:ra(c),unpromotable:p,stoppedAt:f}}let l=e.find(({isOnline:p})=>p);if(!l||c.length===0)return;let u=c.filter(({isSlow:p,lagMs:f})=>p&&
+    (!l.isLagging||f-l.lagMs>o/2));return{epoch:n,lagging:ra(c),unpromotable:ra(u)}}function ra(t){return t.map(({ordinal:e})=>e).sort()}function Fy(t,e){let n=Math.
     max(...e.map(({term:d})=>d.epoch)),r=e.filter(({replication:d})=>d?.epoch===n&&d.stoppedAt),s=r.flatMap(({replication:d})=>d?.stoppedAt??[]),o=e.find(({ordinal:d,
     position:c})=>c&&d===r[0]?.term.master),{wasMaster:i,repair:a}=o?.position??{};return o&&(!i||a==="shortened"||o.server==="incompatible")?t:t.filter(({ordinal:d,
-    position:c})=>d===o?.ordinal||s.every(({id:l,offset:u})=>c?.stream?.id===l&&c.stream.offset>=u))}function Ty(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,l=[i,...[...s.values()].map(({report:k})=>k)],u=l.filter(({term:k})=>k.master!==
-    void 0),p=u.filter(k=>bt(k,a.term.lineage)),f=u.filter(({position:k})=>k?.epoch!==0||k.isUnreadable),m=f.filter(k=>!p.includes(k)).map(({ordinal:k})=>k);if(ms(t)&&
-    m.length>0&&m.length>=f.length/2)return`the volumes of ${pe([a.ordinal,...m].sort())} are from different topologies. ${sn}`;if(d.length===0||o-c>=r.whenAbandonedAfter)
-    return;let y=k=>Kc(t,k),S=a.position.epoch>0,b=p.reduce((k,{term:ee})=>ee.epoch>k.epoch?ee:k,a.term);if(S&&d.includes(b.master??-1)&&!(r.holdsReplies&&b.isWritable))
-    return y(`the last master, server ${b.master}, is not back`);if(n)return;let A=`${pe(d)} may have newer data`,v=Math.min(x(r.servers.length),r.hasSentinel?1/0:l.
-    length),R=p.length<l.length,P=p.filter(({ordinal:k})=>!(R&&d.includes(k)));return ms(t)&&l.some(({term:k})=>k.lineage!==void 0)&&P.length<v?y(R?`a volume is new\
-    , and ${A}`:A):S&&M(t)&&a.term.isWritable&&!Xc(t,a)?y(A):void 0}function ms({plan:t,incarnation:e}){return t.whenEmpty!=="start"&&!H(e?.record)}function Kc({plan:t},e){
-    return`${e}. Another server can be promoted after ${t.whenAbandonedAfter/1e3} s`}function Xc(t,{address:e,position:n}){let{master:r}=L(t,t.now-F);return r===e&&
-    n.wasMaster===!0&&n.repair!=="shortened"}var Ny=2e3,bM=3e3;function na(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=PM(e),i=xM(t,s,o);if(i)return i;let a=RM(t,e)?Iy(o,[s,...r]):o,d=Math.max(n.servers.length,
-    ...hr([s,...r].map(({membership:b})=>b))),c=[...Array(d).keys()].filter(b=>!r.some(A=>A.ordinal===b)),l=r.reduce((b,{term:A})=>A.epoch>b.epoch?A:b,s.term),[u]=a;
-    if(!u)return bn(c);let p=c.filter(b=>!(ft(u)&&kM(t,e,b,u))),f={...e,ranked:a,best:u,missing:c,expected:p,lastTerm:l},m=OM(t,f);if(m)return m;let y=TM(t,f),S=ft(
-    u)?void 0:Ty(t,f,y);return S?{waitsFor:S}:y?EM(f):AM(t,f)}function RM(t,{own:e,since:n}){let r=ra(t,e,e.term.master),s=r!==void 0&&r.server!=="recovering"&&!ie(
-    r);return t.now-n<t.plan.whenAbandonedAfter*(s?2:1)}function EM({ranked:t,promises:e,best:n,missing:r}){let s=t.find(o=>xr(o,e));return s?{choice:Qc(s),isCertain:!0}:
-    jM(e,n,r)}function AM(t,e){let{best:n,promises:r,own:s,expected:o,lastTerm:i,since:a}=e,d={choice:Qc(n),isCertain:xr(n,r)},c=MM(t,e);if(c.length>0)return{waitsFor:Kc(
-    t,`${pe(c)} may have newer data`)};if(d.isCertain&&ft(n))return d;let l=p=>!ft(n)&&zc(t,s,p)==="loading",u=o.filter(p=>l(p)||NM(t,p,n,i.master,a));return u.length>
-    0?bn(u):CM(t,e)??d}function MM(t,e){let{own:n,best:r,ranked:s,promises:o,missing:i,expected:a,since:d}=e;if(t.now-d>=t.plan.whenAbandonedAfter||!ms(t)||r.position.
-    epoch===0)return[];let l=({term:y})=>y.master!==void 0;if(ft(r)&&xr(r,o.filter(l)))return[];let u=({term:y,position:S})=>y.isWritable&&S.isSnapshot&&S.epoch>r.position.
-    epoch;if(s.some(u))return i;let p=({term:y,position:S})=>(y.isWritable||S.epoch===0?S:y).epoch,f=Math.max(...s.map(p)),m=[n,...Q(t)].filter(y=>l(y)&&y.term.epoch>
-    f);return m.some(({term:y})=>y.epoch>r.term.epoch)?i:a.filter(y=>m.some(S=>S===ra(t,n,y)))}function OM(t,e){let{best:n,own:r,missing:s,expected:o,lastTerm:i,since:a}=e,
-    d=_M(t,i,a),c=o.filter(u=>{let p=zc(t,r,u);return u!==d&&(p==="running"||p==="stopped"&&!ft(n))});return c.length>0&&IM(t,n,a)?bn(c):i.epoch===0&&s.includes(0)&&
-    zc(t,r,0)!==void 0?bn([0]):void 0}function ra(t,e,n){return n===e.ordinal?e:j(t,n)}function zc(t,e,n){return ra(t,e,n)?.server}function xM(t,e,n){let r=Pf(t,e)&&
-    n.find(({ordinal:o})=>o===t.plan.ordinal);if(r)return{choice:{...Qc(r),isForced:!0},isCertain:!1};let s=xf(t);return s===void 0?void 0:{waitsFor:`an operator ha\
-    s chosen server ${s}`}}function PM(t){let{promises:e,suspects:n=[]}=t,r=e.filter(({server:f})=>f!=="incompatible"),s=f=>Number(r.some(m=>BM(f,m.position))),o=[...r].
-    sort((f,m)=>s(f)-s(m)||$M(m,f,t)),i=o.filter(({ordinal:f})=>!n.includes(f)),[a]=i,d=a?.position.wasMaster&&a.position.epoch===o[0]?.position.epoch;if(a!==void 0&&
-    a.term.epoch>=(o[0]?.position.epoch??0)&&(ft(a)||d))return[...new Set([...i,...o])];if(a===o[0])return o;let l=i.filter(f=>ft(f)&&xr(f,e)),p=e.length>=t.own.size&&
-    e.every(({position:f})=>f.epoch>0)&&a?.position.stream?[a]:[];return[...new Set([...l,...p,...o])]}function kM(t,{own:e,suspects:n,since:r},s,o){let i=ra(t,e,s);
-    return!i||i.ballot.epoch<o.ballot.epoch||!M(t)?!1:n?.includes(s)||i.disk?.hasFailed?!0:ie(i)&&!ie(o)&&t.now-r>=Ny}function IM({now:t,incarnation:e},n,r){return t-
-    r<Ny||H(e?.record)&&n.position.epoch===0}function TM({plan:t,incarnation:e},{missing:n,lastTerm:r}){return!t.strict||!r.isWritable||H(e?.record)?!1:t.syncsWrites||
-    n.length>0}function _M(t,e,n){let{master:r}=e;if(!(r===void 0||r===t.plan.ordinal||e.isWritable!==M(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function NM(t,e,n,r,s){
-    let{now:o}=t,i=D(t,e),a=t.servers.get(i??""),d=I(a,Math.max(s,o-F)),c=ft(n),{isSnapshot:l,estimate:u=0}=n.position,p=d!==void 0&&bo(d)&&d.offset>u;return l&&p&&
-    ms(t)?!0:d?d.role==="master"||d.priority>0&&(!c||M(t)&&d.offset>(n.position.stream?.offset??0)):!a||c&&e===r?!1:a.askedAt>=s&&!te(a,o)?Ne(a)&&!c:o-s<bM||Zi(t,i,
-    s)}function CM(t,{promises:e,since:n,best:r,missing:s}){let{plan:o,now:i}=t,a=be(e.map(({ordinal:l})=>l),o.servers.length);if(!a&&(o.strict||!M(t)))return bn(s);
-    if(!M(t)||ft(r)||e.every(({position:l})=>l.maxEpoch===0))return;let d=Cy(e,r,s);if(d)return d;if(DM(e,r))return{waitsFor:LM};if(r.position.epoch>0)return a||Xc(
-    t,r)?void 0:bn(s);if(o.whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${pe(s)}`:"All servers are empty. Restore a \
-    backup, or run cdkrs recover to start without data"}. ${sn}`};let c=s.filter(l=>FM(t,l));if(c.length>0)return bn(c);if(!(s.length===0||i-n>=o.whenEmptyAfter))return{
-    waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}var LM="the data files have lost their ends, so their positions\
-     cannot be read. See the runbook 'A damaged data file'";function DM(t,{position:e}){let n=t.map(({position:r})=>r).filter(r=>r!==e&&r.epoch>0);return e.repair===
-    "shortened"&&n.some(({file:r,repair:s})=>!e.file||!r&&s==="shortened")}function FM({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??
-    ""):void 0;return T(o,e-F)!==void 0&&te(n.get(t.servers[s]??""),e)}function ft({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function Cy(t,{
+    position:c})=>d===o?.ordinal||s.every(({id:l,offset:u})=>c?.stream?.id===l&&c.stream.offset>=u))}function jy(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,l=[i,...[...s.values()].map(({report:k})=>k)],u=l.filter(({term:k})=>k.master!==
+    void 0),p=u.filter(k=>vt(k,a.term.lineage)),f=u.filter(({position:k})=>k?.epoch!==0||k.isUnreadable),m=f.filter(k=>!p.includes(k)).map(({ordinal:k})=>k);if(ms(t)&&
+    m.length>0&&m.length>=f.length/2)return`the volumes of ${fe([a.ordinal,...m].sort())} are from different topologies. ${an}`;if(d.length===0||o-c>=r.whenAbandonedAfter)
+    return;let y=k=>nl(t,k),S=a.position.epoch>0,w=p.reduce((k,{term:re})=>re.epoch>k.epoch?re:k,a.term);if(S&&d.includes(w.master??-1)&&!(r.holdsReplies&&w.isWritable))
+    return y(`the last master, server ${w.master}, is not back`);if(n)return;let A=`${fe(d)} may have newer data`,b=Math.min(O(r.servers.length),r.hasSentinel?1/0:l.
+    length),E=p.length<l.length,_=p.filter(({ordinal:k})=>!(E&&d.includes(k)));return ms(t)&&l.some(({term:k})=>k.lineage!==void 0)&&_.length<b?y(E?`a volume is new\
+    , and ${A}`:A):S&&M(t)&&a.term.isWritable&&!rl(t,a)?y(A):void 0}function ms({plan:t,incarnation:e}){return t.whenEmpty!=="start"&&!H(e?.record)}function nl({plan:t},e){
+    return`${e}. Another server can be promoted after ${t.whenAbandonedAfter/1e3} s`}function rl(t,{address:e,position:n}){let{master:r}=L(t,t.now-F);return r===e&&
+    n.wasMaster===!0&&n.repair!=="shortened"}var Wy=2e3,LM=3e3;function sa(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=BM(e),i=UM(t,s,o);if(i)return i;let a=DM(t,e)?Fy(o,[s,...r]):o,d=Math.max(n.servers.length,
+    ...fr([s,...r].map(({membership:w})=>w))),c=[...Array(d).keys()].filter(w=>!r.some(A=>A.ordinal===w)),l=r.reduce((w,{term:A})=>A.epoch>w.epoch?A:w,s.term),[u]=a;
+    if(!u)return Rn(c);let p=c.filter(w=>!(pt(u)&&HM(t,e,w,u))),f={...e,ranked:a,best:u,missing:c,expected:p,lastTerm:l},m=WM(t,f);if(m)return m;let y=qM(t,f),S=pt(
+    u)?void 0:jy(t,f,y);return S?{waitsFor:S}:y?FM(f):jM(t,f)}function DM(t,{own:e,since:n}){let r=oa(t,e,e.term.master),s=r!==void 0&&r.server!=="recovering"&&!oe(
+    r);return t.now-n<t.plan.whenAbandonedAfter*(s?2:1)}function FM({ranked:t,promises:e,best:n,missing:r}){let s=t.find(o=>xr(o,e));return s?{choice:ol(s),isCertain:!0}:
+    JM(e,n,r)}function jM(t,e){let{best:n,promises:r,own:s,expected:o,lastTerm:i,since:a}=e,d={choice:ol(n),isCertain:xr(n,r)},c=$M(t,e);if(c.length>0)return{waitsFor:nl(
+    t,`${fe(c)} may have newer data`)};if(d.isCertain&&pt(n))return d;let l=p=>!pt(n)&&sl(t,s,p)==="loading",u=o.filter(p=>l(p)||YM(t,p,n,i.master,a));return u.length>
+    0?Rn(u):KM(t,e)??d}function $M(t,e){let{own:n,best:r,ranked:s,promises:o,missing:i,expected:a,since:d}=e;if(t.now-d>=t.plan.whenAbandonedAfter||!ms(t)||r.position.
+    epoch===0)return[];let l=({term:y})=>y.master!==void 0;if(pt(r)&&xr(r,o.filter(l)))return[];let u=({term:y,position:S})=>y.isWritable&&S.isSnapshot&&S.epoch>r.position.
+    epoch;if(s.some(u))return i;let p=({term:y,position:S})=>(y.isWritable||S.epoch===0?S:y).epoch,f=Math.max(...s.map(p)),m=[n,...z(t)].filter(y=>l(y)&&y.term.epoch>
+    f);return m.some(({term:y})=>y.epoch>r.term.epoch)?i:a.filter(y=>m.some(S=>S===oa(t,n,y)))}function WM(t,e){let{best:n,own:r,missing:s,expected:o,lastTerm:i,since:a}=e,
+    d=GM(t,i,a),c=o.filter(u=>{let p=sl(t,r,u);return u!==d&&(p==="running"||p==="stopped"&&!pt(n))});return c.length>0&&VM(t,n,a)?Rn(c):i.epoch===0&&s.includes(0)&&
+    sl(t,r,0)!==void 0?Rn([0]):void 0}function oa(t,e,n){return n===e.ordinal?e:j(t,n)}function sl(t,e,n){return oa(t,e,n)?.server}function UM(t,e,n){let r=Nf(t,e)&&
+    n.find(({ordinal:o})=>o===t.plan.ordinal);if(r)return{choice:{...ol(r),isForced:!0},isCertain:!1};let s=_f(t);return s===void 0?void 0:{waitsFor:`an operator ha\
+    s chosen server ${s}`}}function BM(t){let{promises:e,suspects:n=[]}=t,r=e.filter(({server:f})=>f!=="incompatible"),s=f=>Number(r.some(m=>nx(f,m.position))),o=[...r].
+    sort((f,m)=>s(f)-s(m)||ZM(m,f,t)),i=o.filter(({ordinal:f})=>!n.includes(f)),[a]=i,d=a?.position.wasMaster&&a.position.epoch===o[0]?.position.epoch;if(a!==void 0&&
+    a.term.epoch>=(o[0]?.position.epoch??0)&&(pt(a)||d))return[...new Set([...i,...o])];if(a===o[0])return o;let l=i.filter(f=>pt(f)&&xr(f,e)),p=e.length>=t.own.size&&
+    e.every(({position:f})=>f.epoch>0)&&a?.position.stream?[a]:[];return[...new Set([...l,...p,...o])]}function HM(t,{own:e,suspects:n,since:r},s,o){let i=oa(t,e,s);
+    return!i||i.ballot.epoch<o.ballot.epoch||!M(t)?!1:n?.includes(s)||i.disk?.hasFailed?!0:oe(i)&&!oe(o)&&t.now-r>=Wy}function VM({now:t,incarnation:e},n,r){return t-
+    r<Wy||H(e?.record)&&n.position.epoch===0}function qM({plan:t,incarnation:e},{missing:n,lastTerm:r}){return!t.strict||!r.isWritable||H(e?.record)?!1:t.syncsWrites||
+    n.length>0}function GM(t,e,n){let{master:r}=e;if(!(r===void 0||r===t.plan.ordinal||e.isWritable!==M(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function YM(t,e,n,r,s){
+    let{now:o}=t,i=D(t,e),a=t.servers.get(i??""),d=P(a,Math.max(s,o-F)),c=pt(n),{isSnapshot:l,estimate:u=0}=n.position,p=d!==void 0&&Ao(d)&&d.offset>u;return l&&p&&
+    ms(t)?!0:d?d.role==="master"||d.priority>0&&(!c||M(t)&&d.offset>(n.position.stream?.offset??0)):!a||c&&e===r?!1:a.askedAt>=s&&!Z(a,o)?De(a)&&!c:o-s<LM||ta(t,i,s)}
+    function KM(t,{promises:e,since:n,best:r,missing:s}){let{plan:o,now:i}=t,a=Re(e.map(({ordinal:l})=>l),o.servers.length);if(!a&&(o.strict||!M(t)))return Rn(s);if(!M(
+    t)||pt(r)||e.every(({position:l})=>l.maxEpoch===0))return;let d=Uy(e,r,s);if(d)return d;if(zM(e,r))return{waitsFor:XM};if(r.position.epoch>0)return a||rl(t,r)?void 0:
+    Rn(s);if(o.whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${fe(s)}`:"All servers are empty. Restore a backup, or r\
+    un cdkrs recover to start without data"}. ${an}`};let c=s.filter(l=>QM(t,l));if(c.length>0)return Rn(c);if(!(s.length===0||i-n>=o.whenEmptyAfter))return{waitsFor:`\
+    no reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}var XM="the data files have lost their ends, so their positions cannot be\
+     read. See the runbook 'A damaged data file'";function zM(t,{position:e}){let n=t.map(({position:r})=>r).filter(r=>r!==e&&r.epoch>0);return e.repair==="shortene\
+    d"&&n.some(({file:r,repair:s})=>!e.file||!r&&s==="shortened")}function QM({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??""):
+    void 0;return I(o,e-F)!==void 0&&Z(n.get(t.servers[s]??""),e)}function pt({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function Uy(t,{
     position:e},n){let r=({ordinal:c,term:l,position:{file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.master===c?{...u,bytes:0}:u;return!(e.
-    file&&Mr(e.file,f)>=0)},s=({position:c})=>e.wasMaster&&e.repair!=="shortened"&&e.epoch>=c.maxEpoch,o=c=>e.epoch===0||!s(c)&&r(c),i=t.filter(c=>c.position.isUnreadable&&
-    o(c));if(i.length===0)return;let a=pe(i.map(({ordinal:c})=>c).sort()),d=n.length>0?` Waiting for ${pe(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be\
-     read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function jM(t,e,n){let r=Cy(t,e,n);return r||{waitsFor:`no reachable \
-    server provably has every confirmed write. ${n.length>0?`Waiting for ${pe(n)}`:"Data has been lost on at least one server"}. ${sn}`}}function bn(t){return t.length===
-    0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${pe(t)}, which may have the newest data`}}function Qc({ordinal:t,position:e}){
-    return{master:t,position:e}}function $M(t,e,{preferred:n,prompt:r}){let s=o=>Number(o(t)??0)-Number(o(e)??0);return WM(t,e)||s(({ordinal:o})=>o===n)||s(({canServe:o,
-    ballot:i})=>i.epoch>1&&o)||s(({skipped:o})=>!o)||s(({position:o})=>o.wasMaster)||s(o=>o.term.epoch>0&&!vn(o)&&!o.disk?.isFull)||s(({position:o})=>!o.mayHaveLostWrites)||
-    s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function WM(t,e){let[n,r]=[t.position,e.position];if(!(n.received||r.received)||n.epoch===
-    0||r.epoch===0)return UM(n,r);let[s,o]=[_y(t),_y(e)];return s.id===o.id?s.offset-o.offset||+!n.received-+!r.received:s.epoch-o.epoch||s.since-o.since}function _y({
+    file&&Er(e.file,f)>=0)},s=({position:c})=>e.wasMaster&&e.repair!=="shortened"&&e.epoch>=c.maxEpoch,o=c=>e.epoch===0||!s(c)&&r(c),i=t.filter(c=>c.position.isUnreadable&&
+    o(c));if(i.length===0)return;let a=fe(i.map(({ordinal:c})=>c).sort()),d=n.length>0?` Waiting for ${fe(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be\
+     read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function JM(t,e,n){let r=Uy(t,e,n);return r||{waitsFor:`no reachable \
+    server provably has every confirmed write. ${n.length>0?`Waiting for ${fe(n)}`:"Data has been lost on at least one server"}. ${an}`}}function Rn(t){return t.length===
+    0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${fe(t)}, which may have the newest data`}}function ol({ordinal:t,position:e}){
+    return{master:t,position:e}}function ZM(t,e,{preferred:n,prompt:r}){let s=o=>Number(o(t)??0)-Number(o(e)??0);return ex(t,e)||s(({ordinal:o})=>o===n)||s(({canServe:o,
+    ballot:i})=>i.epoch>1&&o)||s(({skipped:o})=>!o)||s(({position:o})=>o.wasMaster)||s(o=>o.term.epoch>0&&!wn(o)&&!o.disk?.isFull)||s(({position:o})=>!o.mayHaveLostWrites)||
+    s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function ex(t,e){let[n,r]=[t.position,e.position];if(!(n.received||r.received)||n.epoch===
+    0||r.epoch===0)return tx(n,r);let[s,o]=[$y(t),$y(e)];return s.id===o.id?s.offset-o.offset||+!n.received-+!r.received:s.epoch-o.epoch||s.since-o.since}function $y({
     position:t,term:e}){let{received:n,stream:r,file:s,epoch:o,maxEpoch:i}=t;return r?{...r,epoch:r.offset>0?o:0,since:1/0}:n??{epoch:s?.epoch??(e.isWritable?i:o),id:"",
-    offset:0,since:0}}function UM(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(
+    offset:0,since:0}}function tx(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(
     t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;
-    return t.file&&e.file?Mr(t.file,e.file):n||s(t)-s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}function BM(t,e){
+    return t.file&&e.file?Er(t.file,e.file):n||s(t)-s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}function nx(t,e){
     let{isSnapshot:n,wasMaster:r,received:s,epoch:o,estimate:i=0}=t.position;return!n||!r||s||e.received||e.epoch===0?!1:e.stream?Math.min(e.stream.offset,ho(t.term,
-    e.stream.id))>i:e.isSnapshot===!0&&e.maxEpoch>o&&Number(e.estimate)>i}var Ly=300,Jc=1500,Dy={running:3e3,stopped:3e4,loading:6e5},Fy=200,HM=1200,jy=300,VM=3e3,qM={servers:200,sentinels:500},GM=100;function $y(t,e,n,r){let{member:s,
-    own:o,switchover:i,isNodeLost:a}=n,d=rn(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=Fy?YM(t,e.election,n):e.election;return zM(t,{...e,sealedSince:f,election:y},
-    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",XM(t,e,d)):e,u=Oy(t,s,d,o,a),p=r.add("detection",u)??i??KM(t,d,o);return p?By(t,l,n,p,r.
-    nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:l},u.why)}function YM(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=go(n.ballot,[r,...Q(t)]).
-    filter(({position:o})=>o.stream);return{...e,prompt:s.map(({ordinal:o})=>o)}}function KM(t,e,n){let r=e.master===n.ordinal?n:j(t,e.master),o=!(r?.isLeading||r?.
-    isPreparing||n.hasCaughtUp)||M(t)&&t.override?.loadsCopy;return hn(t)&&o?{reason:"manual-promotion",isOwn:!0}:void 0}function XM(t,{election:e,lastCrashMs:n},r){
+    e.stream.id))>i:e.isSnapshot===!0&&e.maxEpoch>o&&Number(e.estimate)>i}var By=300,il=1500,Hy={running:3e3,stopped:3e4,loading:6e5},Vy=200,rx=1200,qy=300,sx=3e3,ox={servers:200,sentinels:500},ix=100;function Gy(t,e,n,r){let{member:s,
+    own:o,switchover:i,isNodeLost:a}=n,d=on(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=Vy?ax(t,e.election,n):e.election;return lx(t,{...e,sealedSince:f,election:y},
+    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",cx(t,e,d)):e,u=Ny(t,s,d,o,a),p=r.add("detection",u)??i??dx(t,d,o);return p?Xy(t,l,n,p,r.
+    nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:l},u.why)}function ax(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=go(n.ballot,[r,...z(t)]).
+    filter(({position:o})=>o.stream);return{...e,prompt:s.map(({ordinal:o})=>o)}}function dx(t,e,n){let r=e.master===n.ordinal?n:j(t,e.master),o=!(r?.isLeading||r?.
+    isPreparing||n.hasCaughtUp)||M(t)&&t.override?.loadsCopy;return gn(t)&&o?{reason:"manual-promotion",isOwn:!0}:void 0}function cx(t,{election:e,lastCrashMs:n},r){
     let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==o)||e.reason==="switchover"||!r.isWritable)return h({lastCrashMs:n},"finished");let{
     reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[D(t,o),D(t,e.oldMaster)];return{...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",
-    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function zM(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=R=>By(t,e,n,
-    R,r.nextNumber),l=R=>h({failover:{...e,attempt:void 0}},R),u=Uy(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
-    no master`,u),again:100}),a.epoch===0){let R=eO(t,e.sealedSince);return R?c(R):l("waiting for server 0 to start the new topology")}if(a.isWritable!==M(t))return c(
-    {reason:"phase-changed",afterMs:Jc});let p=d?.master===s.ordinal?i:j(t,d?.master);if(p?.isPreparing){let R=`server ${p.ordinal} has been elected, and is startin\
-    g`,P=ZM(t,n,p,e.sealedSince);return P?{...c(P),why:R}:l(R)}if(s.strict&&!Or(o))return l("writing the promise to the volume");let f=[i,...Q(t)],m=e.election?.epoch===
-    a.epoch&&!d?e.election:void 0,{suspects:y}=a,S={own:i,suspects:y,preferred:m?.preferred,prompt:m?.prompt,since:e.sealedSince},b=m!==void 0&&QM(t,i,m);if(m&&a.coordinator===
-    t.agentId&&b){let R=na(t,{...S,promises:go(a,f)});if("choice"in R)return tO(t,e,m,R)}let A=na(t,{...S,promises:Wy(t,n)});if("waitsFor"in A&&!d&&!JM(o))return l(
-    A.waitsFor);let v=m!==void 0&&!b||hn(t)&&!d&&!m;return c({reason:m?.reason??"election-stalled",suspects:y,isOwn:v,afterMs:v?0:Jc})}function QM(t,e,{votedAt:n,isRaised:r}){
-    let{plan:s,realNow:o}=t;return!(!s.strict&&o-(n??o)>=VM)&&(r||!Hy(t,e))}function JM({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}
-    function Wy(t,{member:e,own:n}){let r={...e.ballot,sizes:Vy(t,n)};return[n,...Q(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function ZM(t,e,n,r){
-    let{ballot:s,choice:o}=e.member;if(t.now-r<Fy||o?.isForced||!s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=Wy(t,e),c=na(t,
-    {own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&d.find(({ordinal:p})=>p===c.choice.master);if(!l||a.includes(l.ordinal)||!l.canServe||ie(l))return;let{
-    server:u}=n;return u==="loading"||u==="stopped"&&!ie(n)&&!n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:Dy[u]}:{reason:"winner-not-ready",suspects:a,
-    afterMs:Dy.running}}function eO(t,e){let{plan:n,now:r}=t,s=_(t).some(({server:o})=>o==="recovering")?Jc:0;return n.ordinal===0||hn(t)?{reason:"first-start",isOwn:!0,
-    afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?{reason:"first-start"}:void 0}function Uy(t,e=!1){return e||t>=GM?qM:{}}function tO(t,e,{epoch:n,suspects:r,
-    openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.master)&&t.now-s<HM)return h({failover:e},`waiting for an alternative to server ${o.master}`);let a={to:D(t,
+    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function lx(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=E=>Xy(t,e,n,
+    E,r.nextNumber),l=E=>h({failover:{...e,attempt:void 0}},E),u=Ky(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
+    no master`,u),again:100}),a.epoch===0){let E=mx(t,e.sealedSince);return E?c(E):l("waiting for server 0 to start the new topology")}if(a.isWritable!==M(t))return c(
+    {reason:"phase-changed",afterMs:il});let p=d?.master===s.ordinal?i:j(t,d?.master);if(p?.isPreparing){let E=`server ${p.ordinal} has been elected, and is startin\
+    g`,_=fx(t,n,p,e.sealedSince);return _?{...c(_),why:E}:l(E)}if(s.strict&&!Mr(o))return l("writing the promise to the volume");let f=[i,...z(t)],m=e.election?.epoch===
+    a.epoch&&!d?e.election:void 0,{suspects:y}=a,S={own:i,suspects:y,preferred:m?.preferred,prompt:m?.prompt,since:e.sealedSince},w=m!==void 0&&ux(t,i,m);if(m&&a.coordinator===
+    t.agentId&&w){let E=sa(t,{...S,promises:go(a,f)});if("choice"in E)return hx(t,e,m,E)}let A=sa(t,{...S,promises:Yy(t,n)});if("waitsFor"in A&&!d&&!px(o))return l(
+    A.waitsFor);let b=m!==void 0&&!w||gn(t)&&!d&&!m;return c({reason:m?.reason??"election-stalled",suspects:y,isOwn:b,afterMs:b?0:il})}function ux(t,e,{votedAt:n,isRaised:r}){
+    let{plan:s,realNow:o}=t;return!(!s.strict&&o-(n??o)>=sx)&&(r||!zy(t,e))}function px({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}
+    function Yy(t,{member:e,own:n}){let r={...e.ballot,sizes:Qy(t,n)};return[n,...z(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function fx(t,e,n,r){
+    let{ballot:s,choice:o}=e.member;if(t.now-r<Vy||o?.isForced||!s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=Yy(t,e),c=sa(t,
+    {own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&d.find(({ordinal:p})=>p===c.choice.master);if(!l||a.includes(l.ordinal)||!l.canServe||oe(l))return;let{
+    server:u}=n;return u==="loading"||u==="stopped"&&!oe(n)&&!n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:Hy[u]}:{reason:"winner-not-ready",suspects:a,
+    afterMs:Hy.running}}function mx(t,e){let{plan:n,now:r}=t,s=T(t).some(({server:o})=>o==="recovering")?il:0;return n.ordinal===0||gn(t)?{reason:"first-start",isOwn:!0,
+    afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?{reason:"first-start"}:void 0}function Ky(t,e=!1){return e||t>=ix?ox:{}}function hx(t,e,{epoch:n,suspects:r,
+    openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.master)&&t.now-s<rx)return h({failover:e},`waiting for an alternative to server ${o.master}`);let a={to:D(t,
     o.master),epoch:n,loss:i?void 0:"writes-only-on-unavailable-servers"},d=[g("candidate-chosen",{...a,reason:o.isForced?"manual-promotion":"most-up-to-date"})];return{
-    ...h({failover:{...e,attempt:void 0},choice:o},"a master is chosen"),log:d}}function By(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.
-    epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(P,X)=>({...h({failover:{...e,attempt:u}},P,X),again:50}),f=oO(t,n,r,s,
-    u.since);if(f)return u={...u,votes:void 0},p(f,Uy(i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&Hy(t,r)?nO(t):void 0,S=Math.max(c+1,
-    y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),M(t)&&c>=1&&u.votes?.outcome!=="won"){let P=sO(t,u,S,o);if(u=P.memory,u.votes?.outcome!=="won"||s.isHeld)return{
-    ...P,memory:{failover:{...e,attempt:u}}}}let b=u.votes?.epoch??S;if(a==="sentinels-report-wrong-master")return rO(t,e,u,b);if(s.isHeld)return p("waiting for a r\
-    eplica to catch up");let A={epoch:b,coordinator:t.agentId,isWritable:M(t),sizes:Vy(t,r),suspects:s.suspects},v={epoch:b,reason:a,preferred:d,suspects:s.suspects,
-    openedAt:i,oldMaster:n.record.term.master,since:u.since,votedAt:u.votedAt,isRaised:u.isRaised},R=[g("election-started",{epoch:b,reason:a})];return{...h({failover:{
-    ...e,attempt:void 0,election:v},ballot:A},"a ballot is open"),log:R}}function Hy(t,e){let{plan:n}=t,r=[e,..._(t)].map(({term:i})=>i);if(r.length>=n.servers.length||
-    e.ballot.epoch<1)return!1;let s=r.filter(({master:i})=>i!==void 0).length,o=n.hasSentinel||s<r.length;return hn(t)||n.persistent&&o&&s>0&&s<x(n.servers.length)}
-    function nO({realNow:t,wallClockOffset:e=0}){return Math.floor((t+e)/1e3)}function rO({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+jy};
+    ...h({failover:{...e,attempt:void 0},choice:o},"a master is chosen"),log:d}}function Xy(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.
+    epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(_,G)=>({...h({failover:{...e,attempt:u}},_,G),again:50}),f=vx(t,n,r,s,
+    u.since);if(f)return u={...u,votes:void 0},p(f,Ky(i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&zy(t,r)?yx(t):void 0,S=Math.max(c+1,
+    y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),M(t)&&c>=1&&u.votes?.outcome!=="won"){let _=Sx(t,u,S,o);if(u=_.memory,u.votes?.outcome!=="won"||s.isHeld)return{
+    ..._,memory:{failover:{...e,attempt:u}}}}let w=u.votes?.epoch??S;if(a==="sentinels-report-wrong-master")return gx(t,e,u,w);if(s.isHeld)return p("waiting for a r\
+    eplica to catch up");let A={epoch:w,coordinator:t.agentId,isWritable:M(t),sizes:Qy(t,r),suspects:s.suspects},b={epoch:w,reason:a,preferred:d,suspects:s.suspects,
+    openedAt:i,oldMaster:n.record.term.master,since:u.since,votedAt:u.votedAt,isRaised:u.isRaised},E=[g("election-started",{epoch:w,reason:a})];return{...h({failover:{
+    ...e,attempt:void 0,election:b},ballot:A},"a ballot is open"),log:E}}function zy(t,e){let{plan:n}=t,r=[e,...T(t)].map(({term:i})=>i);if(r.length>=n.servers.length||
+    e.ballot.epoch<1)return!1;let s=r.filter(({master:i})=>i!==void 0).length,o=n.hasSentinel||s<r.length;return gn(t)||n.persistent&&o&&s>0&&s<O(n.servers.length)}
+    function yx({realNow:t,wallClockOffset:e=0}){return Math.floor((t+e)/1e3)}function gx({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+qy};
     return{...h({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,
-    reason:r})]}}function sO(t,e,n,r){let{now:s,realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=by(t,
-    a,r),{epoch:l,outcome:u}=c.memory;if(u==="failed"){let m=s+jy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.why},again:50}}let p=u===
-    "outvoted"?{epoch:l,since:s}:c.memory,f=c.orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function oO(t,{
-    record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.term,{reason:d,afterMs:c=0}=r,l=_(t).filter(({server:b})=>b!=="recovering");if(i-s<c+iO(n,l,r))return"an elect\
-    ion is about to start";if(hn(t))return;let u=[n,...l].map(({ordinal:b})=>b),p=[...o.servers.keys()].filter(b=>!u.includes(b)),f=o.strict||!M(t)||d==="sentinels-\
-    report-wrong-master";if(f&&!be(u,o.servers.length))return`an election needs a majority of the agents. Waiting for ${pe(p)}`;if(f)return;let m=n.ballot.coordinator===
-    ""&&a===o.ordinal;if(aO(t,m?e.term.epoch:n.ballot.epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+
-    o.failoverTimeout)return;let S=p.filter(b=>{let A=t.servers.get(o.servers[b]);if(b===a||!A)return!1;if(te(A,i))return!be(u,o.servers.length);let v=I(A,s);return v?
-    v.priority!==0:A.askedAt<s});return S.length>0?`leaving the failover to the Sentinels, because ${pe(S)} has no agent`:void 0}function iO(t,e,{reason:n,isOwn:r}){
-    if(ie(t)&&n!=="switchover")return Ly*(e.length+t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-not-ready",i=({ordinal:a})=>a===
-    t.term.master&&!o?s:a<t.ordinal;return r?0:Ly*e.filter(a=>i(a)&&!ie(a)).length}function aO(t,e,n){let r=L(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||
-    !s?!1:te(s,t.now)?Zi(t,r.master,n):s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function Vy(t,e){let n=[e,..._(t)].filter(({server:o})=>o!=="rec\
-    overing"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>be(r,o));return s.length>0?s:[e.size]}var dO=3e4,cO=5e3;function Zc(t,e){let{plan:n}=t,r=_(t).filter(ie).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&!r.includes(i)))
-    return{reason:"NoReplica",message:"No replica with a working disk is connected to the master."};if(!lO(t))return{reason:"TooFewSentinels",message:"Too few Senti\
-    nels outside the master's pod reply."};let s=x(n.servers.length);return!n.strict||uO(t)>=s?void 0:{reason:"TooFewAgents",message:`An election needs the agents o\
-    f ${s} replicas with working disks, connected to each other on port ${ti}.`}}function lO({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>T(e.get(o),n-fe)),
-    s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=x(t.sentinels.length)}function uO(t){let e=_(t).filter(r=>r.server!=="recoveri\
-    ng"&&!ie(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function qy(t,{replicas:e}){
-    let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!j(t,r));return n.length>0?pe(n.map(({ordinal:r})=>r).sort()):void 0}function Gy(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
-    since:o=r}=e;if(E(t)?.role!=="master")return pO;if(r-s<cO)return h(e,"checked recently");let i=Zc(t,n);if(!i){let u=e.isLogged?[g("failover-possible")]:[];return{
-    ...h({checkedAt:r},"a failover is possible"),log:u}}let{reason:a,message:d}=i,c=r-o>=dO,l=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...h(
-    {checkedAt:r,since:o,isLogged:c},d),log:l}}var pO=h({},"not master");var fO=2e3,mO={own:0,servers:0};function Rn({observed:t,nextNumber:e},n){let r=e();return{...mt({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
-    r)]}}function Je({observed:t,receivedAt:e},n,r){return t.now-e<fO?mt({},r):U(n,r)}function mt(t,e){return{memory:t,orders:[],needs:mO,why:e,again:20}}function U({
+    reason:r})]}}function Sx(t,e,n,r){let{now:s,realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=ky(t,
+    a,r),{epoch:l,outcome:u}=c.memory;if(u==="failed"){let m=s+qy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.why},again:50}}let p=u===
+    "outvoted"?{epoch:l,since:s}:c.memory,f=c.orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function vx(t,{
+    record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.term,{reason:d,afterMs:c=0}=r,l=T(t).filter(({server:w})=>w!=="recovering");if(i-s<c+wx(n,l,r))return"an elect\
+    ion is about to start";if(gn(t))return;let u=[n,...l].map(({ordinal:w})=>w),p=[...o.servers.keys()].filter(w=>!u.includes(w)),f=o.strict||!M(t)||d==="sentinels-\
+    report-wrong-master";if(f&&!Re(u,o.servers.length))return`an election needs a majority of the agents. Waiting for ${fe(p)}`;if(f)return;let m=n.ballot.coordinator===
+    ""&&a===o.ordinal;if(bx(t,m?e.term.epoch:n.ballot.epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+
+    o.failoverTimeout)return;let S=p.filter(w=>{let A=t.servers.get(o.servers[w]);if(w===a||!A)return!1;if(Z(A,i))return!Re(u,o.servers.length);let b=P(A,s);return b?
+    b.priority!==0:A.askedAt<s});return S.length>0?`leaving the failover to the Sentinels, because ${fe(S)} has no agent`:void 0}function wx(t,e,{reason:n,isOwn:r}){
+    if(oe(t)&&n!=="switchover")return By*(e.length+t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-not-ready",i=({ordinal:a})=>a===
+    t.term.master&&!o?s:a<t.ordinal;return r?0:By*e.filter(a=>i(a)&&!oe(a)).length}function bx(t,e,n){let r=L(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||
+    !s?!1:Z(s,t.now)?ta(t,r.master,n):s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function Qy(t,e){let n=[e,...T(t)].filter(({server:o})=>o!=="reco\
+    vering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>Re(r,o));return s.length>0?s:[e.size]}var Rx=3e4,Ex=5e3;function al(t,e){let{plan:n}=t,r=T(t).filter(oe).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&!r.includes(i)))
+    return{reason:"NoReplica",message:"No replica with a working disk is connected to the master."};if(!Ax(t))return{reason:"TooFewSentinels",message:"Too few Senti\
+    nels outside the master's pod reply."};let s=O(n.servers.length);return!n.strict||Mx(t)>=s?void 0:{reason:"TooFewAgents",message:`An election needs the agents o\
+    f ${s} replicas with working disks, connected to each other on port ${js}.`}}function Ax({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>I(e.get(o),n-me)),
+    s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=O(t.sentinels.length)}function Mx(t){let e=T(t).filter(r=>r.server!=="recoveri\
+    ng"&&!oe(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function Jy(t,{replicas:e}){
+    let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!j(t,r));return n.length>0?fe(n.map(({ordinal:r})=>r).sort()):void 0}function Zy(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
+    since:o=r}=e;if(R(t)?.role!=="master")return xx;if(r-s<Ex)return h(e,"checked recently");let i=al(t,n);if(!i){let u=e.isLogged?[g("failover-possible")]:[];return{
+    ...h({checkedAt:r},"a failover is possible"),log:u}}let{reason:a,message:d}=i,c=r-o>=Rx,l=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...h(
+    {checkedAt:r,since:o,isLogged:c},d),log:l}}var xx=h({},"not master");var Ox=2e3,kx={own:0,servers:0};function En({observed:t,nextNumber:e},n){let r=e();return{...ft({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    r)]}}function et({observed:t,receivedAt:e},n,r){return t.now-e<Ox?ft({},r):U(n,r)}function ft(t,e){return{memory:t,orders:[],needs:kx,why:e,again:20}}function U({
     order:t},e){let n=[e?g("order-refused",{order:t},e):g("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
-    one",log:n}}var ve={agents:2e3};function En({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function Gt({plan:t},e){return e?.
-    role==="replica"&&!t.servers.includes(e.master)}function hs({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function Yt({phase:t}){
-    return t==="promoting"||t==="active"}function tl({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
-    promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function nl(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
-    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||tl(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function sa(t,e=Number.
-    NEGATIVE_INFINITY){return hs(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Yt(r.record)})}function Yy(t){let{record:e,isSaving:n}=t.
-    incarnation;return n?h(void 0,"writing the topology's phase to the volume",ve):e?.phase==="receiving"?gO(t,e):hO(t)?B({phase:"active"},"volume-in-use"):e?yO(t,e):
-    !t.plan.hasServer||t.server.state==="waiting"?B({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",ve)}function rl({incarnation:t}){let e=[t.record,
-    ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Yt(n))}function hO({data:t,server:e,sentinelState:n}){return t.there||
-    e.state==="running"||n.configEpoch>0||n.hadData}function yO(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
-    "active");if(o)return B({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!rl(t))return h(void 0,"no data is expected",ve);let i=sa(t);if(i.length>0)
-    return el(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return Ky(
-    t,e)??el("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return B({phase:"new",id:s.find(({id:u})=>u!==void 0)?.id??
-    r.unusedId},"proposed");let a=hs(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return el(`the agents at ${a.join(" ")} have not accepted the ID o\
-    f the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=ut(s);return B({phase:"receiving",id:e.id,load:c,hasReceived:!0,
-    writer:l},"all-members-agree")}function gO(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Yt),o=s.length===hs(n).length&&n.servers.
-    some((d,c)=>Xy(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return B(nl(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[En(t)??-1]??"")?.record;return a?.phase===
-    "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...B({...e,load:a.load},"copying the load record"),log:[]}:Ky(t,e)??h(void 0,"receivi\
-    ng",ve)}function Ky(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||sa(t).length>0||e.phase!=="new"&&n.phase!=="ne\
-    w"&&!Xy(t,0))return;let[r,s]=[n.load??e.load,ut([n,e])];return B({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function Xy(t,e){
-    let{lineage:n,master:r}=t.epochRecord?.term??{};return n===void 0||r===void 0?!0:Q(t).some(s=>s.ordinal===e&&s.term.master!==void 0)}function zy(t){let{incarnation:e}=t,
-    n=Q(t).find(({isLeading:a})=>a),[r,s]=[e.record,n&&e.peers.get(n.address)?.record],o=h(void 0,"the volume keeps its record");if(!sl(t)||e.isSaving||!r?.id||!s?.
+    one",log:n}}var we={agents:2e3};function An({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function Yt({plan:t},e){return e?.
+    role==="replica"&&!t.servers.includes(e.master)}function hs({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function Kt({phase:t}){
+    return t==="promoting"||t==="active"}function cl({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
+    promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function ll(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
+    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||cl(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function ia(t,e=Number.
+    NEGATIVE_INFINITY){return hs(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Kt(r.record)})}function eg(t){let{record:e,isSaving:n}=t.
+    incarnation;return n?h(void 0,"writing the topology's phase to the volume",we):e?.phase==="receiving"?Tx(t,e):Px(t)?B({phase:"active"},"volume-in-use"):e?Ix(t,e):
+    !t.plan.hasServer||t.server.state==="waiting"?B({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",we)}function ul({incarnation:t}){let e=[t.record,
+    ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Kt(n))}function Px({data:t,server:e,sentinelState:n}){return t.there||
+    e.state==="running"||n.configEpoch>0||n.hadData}function Ix(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
+    "active");if(o)return B({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!ul(t))return h(void 0,"no data is expected",we);let i=ia(t);if(i.length>0)
+    return dl(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return tg(
+    t,e)??dl("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return B({phase:"new",id:s.find(({id:u})=>u!==void 0)?.id??
+    r.unusedId},"proposed");let a=hs(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return dl(`the agents at ${a.join(" ")} have not accepted the ID o\
+    f the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=lt(s);return B({phase:"receiving",id:e.id,load:c,hasReceived:!0,
+    writer:l},"all-members-agree")}function Tx(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Kt),o=s.length===hs(n).length&&n.servers.
+    some((d,c)=>ng(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return B(ll(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[An(t)??-1]??"")?.record;return a?.phase===
+    "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...B({...e,load:a.load},"copying the load record"),log:[]}:tg(t,e)??h(void 0,"receivi\
+    ng",we)}function tg(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||ia(t).length>0||e.phase!=="new"&&n.phase!=="ne\
+    w"&&!ng(t,0))return;let[r,s]=[n.load??e.load,lt([n,e])];return B({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function ng(t,e){
+    let{lineage:n,master:r}=t.epochRecord?.term??{};return n===void 0||r===void 0?!0:z(t).some(s=>s.ordinal===e&&s.term.master!==void 0)}function rg(t){let{incarnation:e}=t,
+    n=z(t).find(({isLeading:a})=>a),[r,s]=[e.record,n&&e.peers.get(n.address)?.record],o=h(void 0,"the volume keeps its record");if(!pl(t)||e.isSaving||!r?.id||!s?.
     id||r.id===s.id||H(r)||H(s))return o;if(s.phase==="active")return r.phase==="active"?o:B(s,"joining-the-master");let i=s.phase==="receiving"?s.writer:void 0;return B(
-    {phase:"receiving",id:s.id,load:s.load,writer:i,hasReceived:!0},"joining-the-head")}function sl({data:t,epochRecord:e}){return!t.there&&e!==void 0&&e.term.master===
-    void 0}function el(t){return h(void 0,t,ve)}function B(t,e){return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:ve,why:e,log:[g("incarnation",{
-    phase:t.phase,id:t.id,reason:e})]}}function Qy(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return U(e,"This pod's topology has no 'backup'\
+    {phase:"receiving",id:s.id,load:s.load,writer:i,hasReceived:!0},"joining-the-head")}function pl({data:t,epochRecord:e}){return!t.there&&e!==void 0&&e.term.master===
+    void 0}function dl(t){return h(void 0,t,we)}function B(t,e){return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:we,why:e,log:[g("incarnation",{
+    phase:t.phase,id:t.id,reason:e})]}}function sg(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return U(e,"This pod's topology has no 'backup'\
      setting.");if(H(r))return U(e);if(!a||r.phase!=="active"&&r.phase!=="receiving")return U(e,"The topology is starting, or is being promoted.");if(r.writer?.migration&&
-    r.writer.role!=="active")return U(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=_(n).filter(({server:m})=>m!=="recover\
-    ing");if(d.some(({isLeading:m})=>m))return U(e,"Another server is the master or the head.");if(!be([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return Je(
-    t,e,"A restore needs a majority of the servers.");let c=I(C(n),s);if(!c&&n.server.state==="running")return Je(t,e,"The server does not reply.");let l=c?.loading?
-    void 0:c?.keys,u=oa(e.keys,l);if(u)return U(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
-    ...B(tg(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function Jy(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
-     or expires",r?ve:void 0);if(!e||n)return s;let i=il(t).filter(c=>H(c)&&c.id!==e.id).find(c=>SO(t,c)||ng(t,c));if(i)return B(tg(e,i),"restore-joined");let a=H(e)?
-    e.load?.replaces:void 0,d=a&&vO(t,a);return!d||d.id===e.id||H(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function Zy(t){let{record:e,peers:n}=t.
+    r.writer.role!=="active")return U(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=T(n).filter(({server:m})=>m!=="recover\
+    ing");if(d.some(({isLeading:m})=>m))return U(e,"Another server is the master or the head.");if(!Re([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return et(
+    t,e,"A restore needs a majority of the servers.");let c=P(C(n),s);if(!c&&n.server.state==="running")return et(t,e,"The server does not reply.");let l=c?.loading?
+    void 0:c?.keys,u=aa(e.keys,l);if(u)return U(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
+    ...B(dg(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function og(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
+     or expires",r?we:void 0);if(!e||n)return s;let i=ml(t).filter(c=>H(c)&&c.id!==e.id).find(c=>_x(t,c)||cg(t,c));if(i)return B(dg(e,i),"restore-joined");let a=H(e)?
+    e.load?.replaces:void 0,d=a&&Nx(t,a);return!d||d.id===e.id||H(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function ig(t){let{record:e,peers:n}=t.
     incarnation;if(!e?.load?.replaces||e.phase==="active")return t;let r=new Map([...n].filter(([,s])=>s.record.id===e.id));return{...t,incarnation:{...t.incarnation,
-    peers:r}}}function eg({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
-    missed:r}}}function ol({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
-    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function tg(t,{id:e,load:n}){
-    return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function il({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
-    record??[])}function SO(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[En(t)??-1]??"")?.record===
-    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function ng(t,{id:e,phase:n}){return il(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function vO(t,e){
-    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return il(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>ng(t,d));let o=r?.term;if(o?.master===
+    peers:r}}}function ag({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
+    missed:r}}}function fl({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
+    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function dg(t,{id:e,load:n}){
+    return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function ml({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
+    record??[])}function _x(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[An(t)??-1]??"")?.record===
+    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function cg(t,{id:e,phase:n}){return ml(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function Nx(t,e){
+    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return ml(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>cg(t,d));let o=r?.term;if(o?.master===
     void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
-    phase===(o.isWritable?"active":"receiving")?i:void 0}function rg(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
-    return U(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let l=I(C(n),o);if(!l||l.loading)return Je(t,e,"The head is not running, \
-    or is loading its data.");let u=oa(e.keys,al(r)||l.keys);return u||i===void 0?U(e,u):Rn(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
-    if(a===void 0)return mt(s,"keeping the dump");if(a!=="done")return U(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
+    phase===(o.isWritable?"active":"receiving")?i:void 0}function lg(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
+    return U(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let l=P(C(n),o);if(!l||l.loading)return et(t,e,"The head is not running, \
+    or is loading its data.");let u=aa(e.keys,hl(r)||l.keys);return u||i===void 0?U(e,u):En(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
+    if(a===void 0)return ft(s,"keeping the dump");if(a!=="done")return U(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
     d.replaces.dump||!H(r))return U(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...B({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
-    function oa(t,e){return Do({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function al(t){return H(t)?t.load?.replaces?.keys:0}var wO=2e3;function dl({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function og(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
-    a=v=>({...h(void 0,v,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a("the server must restart\
-    , because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let v=[{do:"set-fact",fact:"incomplete",holds:!0},{do:"read-posi\
-    tion",number:e()}];return{...a("the volume is from another topology"),orders:v}}let c=[...t.agents.values()].map(({report:v})=>v),l=_p(n.ordinal,n.servers.length,
-    c),u=d?0:dl(t),p=n.strict&&n.syncsWrites;if(!p&&M(t)){let v=L(t,r-F);if(v.answered<x(n.sentinels.length))return a(kn(t,v.answered));c.some(({isLeading:R})=>R)||
-    (u=Math.max(u,v.epoch))}let f=r-s.since<wO&&!c.some(({isLeading:v})=>v),y=u===0&&c.every(v=>v.server==="recovering"&&v.term.epoch===0)&&n.persistent&&n.whenEmpty!==
+    function aa(t,e){return jo({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function hl(t){return H(t)?t.load?.replaces?.keys:0}var Cx=2e3;function yl({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function pg(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
+    a=b=>({...h(void 0,b,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a("the server must restart\
+    , because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let b=[{do:"set-fact",fact:"incomplete",holds:!0},{do:"read-posi\
+    tion",number:e()}];return{...a("the volume is from another topology"),orders:b}}let c=[...t.agents.values()].map(({report:b})=>b),l=Fp(n.ordinal,n.servers.length,
+    c),u=d?0:yl(t),p=n.strict&&n.syncsWrites;if(!p&&M(t)){let b=L(t,r-F);if(b.answered<O(n.sentinels.length))return a(kn(t,b.answered));c.some(({isLeading:E})=>E)||
+    (u=Math.max(u,b.epoch))}let f=r-s.since<Cx&&!c.some(({isLeading:b})=>b),y=u===0&&c.every(b=>b.server==="recovering"&&b.term.epoch===0)&&n.persistent&&n.whenEmpty!==
     "start";if(l.length>0&&!i&&(p||f||y))return a(`this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for\
-     ${pe(l)}. ${sn}`);let S=Np(c,u),b=[{do:"save-record",record:S}];i&&b.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to t\
-    he volume"),orders:b,log:[g("record-created",{epoch:S.term.epoch,reason:A})]}}function ig(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-F,d=o.term.
-    master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,l=(mr=-1)=>mr>i.epoch||(d||c)&&mr===i.epoch;
-    if(n.strict||!M(t))return sg;if(s.state==="absent")return h(void 0,"the volume has not been read");let u=L(t,a),p=Pr(t,u.master);if(!l(u.epoch)||u.epoch>=Xi(t)||
-    p===void 0)return T(t.sentinels.get(n.nearest),a)?sg:EO;let f={sentinels:100,servers:100,own:100},m=D(t,p),{epoch:y}=u,S=u.votes>=x(n.sentinels.length)&&I(t.servers.
-    get(m),a)?.role==="master",b=p!==n.ordinal&&e.peers.some(({term:mr})=>mr.epoch===y&&mr.master===p),A=u.votes>=x(n.sentinels.length)&&RO(t,m);if(!S&&(d||!b)&&!A)
-    return h(void 0,`the Sentinels report ${m} as master`,f);let[v,R]=[E(t),s.run];if(s.state==="running"&&!v)return h(void 0,"querying the local server",f);let P=v?.
-    master===m&&v.linkUp,X=v&&R!==void 0&&!P?{run:R,replicationId:yo(v),position:tn(o,n.ordinal,{run:R,info:v})??Xe(o,n.ordinal,ze(t))}:void 0,k=p===n.ordinal&&X?bO(
-    o,X.position,v):void 0,{lineage:ee,forcedIn:xn}=o.term,fr={epoch:y,master:p,isWritable:!0,startOffset:0,lineage:ee,forcedIn:xn,ancestry:k};return h({...o,promised:{
-    ...qe,epoch:y},term:fr,joinedWith:X},`adopting the master ${m}`)}function ag(t,e){let{term:n}=e,r=ze(t)?.file?.epoch??0;return!t.plan.strict&&n.isWritable&&r>n.
-    epoch&&r<Xi(t)?{...e,term:{epoch:r,isWritable:!0,startOffset:0}}:e}function bO({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??
-    e.stream.offset};return fo({term:t,position:{...e,stream:r}})}function RO(t,e){let{plan:n,now:r,servers:s}=t,o=E(t);return o?.role!=="master"||e===n.me||!te(s.get(
-    e),r)?!1:n.minReplicas>0&&o.replicas.length===0}var sg=h(void 0,"the Sentinels report no newer master"),EO=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var AO=100,MO=500,OO=1e3;function dg(t,e,n,r,s){let{now:o,plan:i}=t,a=PO(t,e),d=E(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
-    pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(Pe(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
-    ul(t,d,a.role);if(l&&cl(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&kO(t,d,n)){let m=a.changedAt??o;if(cl(n,a.role)&&o-m<i.
-    failoverTimeout||!IO(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=xO(t,n,r);if(u)return h(a,u);
+     ${fe(l)}. ${an}`);let S=jp(c,u),w=[{do:"save-record",record:S}];i&&w.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to t\
+    he volume"),orders:w,log:[g("record-created",{epoch:S.term.epoch,reason:A})]}}function fg(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-F,d=o.term.
+    master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,l=(pr=-1)=>pr>i.epoch||(d||c)&&pr===i.epoch;
+    if(n.strict||!M(t))return ug;if(s.state==="absent")return h(void 0,"the volume has not been read");let u=L(t,a),p=Or(t,u.master);if(!l(u.epoch)||u.epoch>=Qi(t)||
+    p===void 0)return I(t.sentinels.get(n.nearest),a)?ug:Fx;let f={sentinels:100,servers:100,own:100},m=D(t,p),{epoch:y}=u,S=u.votes>=O(n.sentinels.length)&&P(t.servers.
+    get(m),a)?.role==="master",w=p!==n.ordinal&&e.peers.some(({term:pr})=>pr.epoch===y&&pr.master===p),A=u.votes>=O(n.sentinels.length)&&Dx(t,m);if(!S&&(d||!w)&&!A)
+    return h(void 0,`the Sentinels report ${m} as master`,f);let[b,E]=[R(t),s.run];if(s.state==="running"&&!b)return h(void 0,"querying the local server",f);let _=b?.
+    master===m&&b.linkUp,G=b&&E!==void 0&&!_?{run:E,replicationId:yo(b),position:rn(o,n.ordinal,{run:E,info:b})??Xe(o,n.ordinal,Qe(t))}:void 0,k=p===n.ordinal&&G?Lx(
+    o,G.position,b):void 0,{lineage:re,forcedIn:cd}=o.term,nb={epoch:y,master:p,isWritable:!0,startOffset:0,lineage:re,forcedIn:cd,ancestry:k};return h({...o,promised:{
+    ...ze,epoch:y},term:nb,joinedWith:G},`adopting the master ${m}`)}function mg(t,e){let{term:n}=e,r=Qe(t)?.file?.epoch??0;return!t.plan.strict&&n.isWritable&&r>n.
+    epoch&&r<Qi(t)?{...e,term:{epoch:r,isWritable:!0,startOffset:0}}:e}function Lx({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??
+    e.stream.offset};return fo({term:t,position:{...e,stream:r}})}function Dx(t,e){let{plan:n,now:r,servers:s}=t,o=R(t);return o?.role!=="master"||e===n.me||!Z(s.get(
+    e),r)?!1:n.minReplicas>0&&o.replicas.length===0}var ug=h(void 0,"the Sentinels report no newer master"),Fx=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var jx=100,$x=500,Wx=1e3;function hg(t,e,n,r,s){let{now:o,plan:i}=t,a=Bx(t,e),d=R(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
+    pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(Ie(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
+    vl(t,d,a.role);if(l&&gl(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&Hx(t,d,n)){let m=a.changedAt??o;if(gl(n,a.role)&&o-m<i.
+    failoverTimeout||!Vx(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=Ux(t,n,r);if(u)return h(a,u);
     let p=n.kind==="follower"?D(t,n.master):void 0,f=s();return{...h({...a,role:n,pending:f,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,
-    master:p,wasMaster:d.role==="master",number:f}]}}function xO(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
-    return j(t,e.master)?.isPreparing?"waiting for the master's promotion":D(t,e.master)===void 0?"the master's address is unknown":void 0}function PO({now:t,realNow:e,
-    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>MO;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
+    master:p,wasMaster:d.role==="master",number:f}]}}function Ux(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
+    return j(t,e.master)?.isPreparing?"waiting for the master's promotion":D(t,e.master)===void 0?"the master's address is unknown":void 0}function Bx({now:t,realNow:e,
+    plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>$x;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
     void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
-    pending:void 0,since:t+AO}}function kO(t,e,n){let{strict:r,me:s}=t.plan;return!r&&M(t)&&!Qt(e,s)&&!ul(t,e,n)}function IO(t,e,n){let r=Math.max(n,t.now-OO),s=L(t,
-    r);return s.answered>=x(t.plan.sentinels.length)&&s.epoch<=e&&!Fs(t,r)}function ll(t,e){return t.pending===void 0&&cl(e,t.role)}function cg(t,e,n){let r=E(t);if(!(!r||
-    r.loading||!ll(e,n)))return Pe(t)>=(e.since??1/0)&&ul(t,r,n)?r:void 0}function ul(t,e,n){return n.kind==="follower"?e.master===D(t,n.master):n.kind==="leader"?n.
-    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":Qt(e,t.plan.me)}function cl(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
+    pending:void 0,since:t+jx}}function Hx(t,e,n){let{strict:r,me:s}=t.plan;return!r&&M(t)&&!en(e,s)&&!vl(t,e,n)}function Vx(t,e,n){let r=Math.max(n,t.now-Wx),s=L(t,
+    r);return s.answered>=O(t.plan.sentinels.length)&&s.epoch<=e&&!Ds(t,r)}function Sl(t,e){return t.pending===void 0&&gl(e,t.role)}function yg(t,e,n){let r=R(t);if(!(!r||
+    r.loading||!Sl(e,n)))return Ie(t)>=(e.since??1/0)&&vl(t,r,n)?r:void 0}function vl(t,e,n){return n.kind==="follower"?e.master===D(t,n.master):n.kind==="leader"?n.
+    isWritable===(e.role==="master"):n.staysMaster?e.role==="master":en(e,t.plan.me)}function gl(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
     d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind!=="follower"?!1:t.master===e.master&&t.isHeld===e.isHeld&&
-    t.skipsRejected===e.skipsRejected}var TO=100;function lg(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Q(t);if(o.length<r.size&&_O(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
-    e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=Nd(i,a),c=u=>u.choice&&Sr(u.ballot,d),l=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.
-    ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function _O(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);if(e.term.
-    master===n.ordinal&&e.joinedWith?.run===s.run)return Ld(e,o,"leading");let i=!ze(t)&&(s.state==="waiting"||E(t)?.keys===0);return Ld(e,o,i?"empty":void 0)}function ug(t,e,n,r,s){
-    if(!n)return CO(t,e,s);let{ballot:o,choice:i,record:a}=n,d=LO(t,n,r),c=d.kind==="sealed"&&E(t)?.role==="master",l=c?s.add("demotion",DO(t,n,e.replaced)):void 0,
-    u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",dg(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?jO(t,n,p,u,r):void 0,m=f?.
-    stream&&s.add("scan",$O(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Xe(a,-1,ze(t)).file});let y=s.add("adoption",ig(t,n)),S=t.isSavingRecord?void 0:
-    y??WO(t,n,u,f);S&&s.add("record",UO(t,a,S));let b=VO(t),A=b!=="down"&&b!=="unresponsive",v=u.kind==="leader"&&b!=="down"&&ll(p,u),R=i!==void 0&&nn(n)&&(!f||uo(f,
-    i.position)),P={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:b,canServe:qO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.override&&!0,ballot:o,
-    position:Or(n)&&NO(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:xn})=>xn),replication:r.replication,isLeading:v,isPreparing:R?
-    A:u.kind==="leader"&&b!=="down"&&!v,...BO(t,a,u.kind==="follower"&&!r.isExiting)},{replaced:X}=l??{};return{...y&&a.term.master===n.ordinal&&y.term.master!==n.ordinal?
-    {ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:X,isDeposed:c,report:pg(P,e.report)}}function NO(t,e){return!e.isWritable&&t.incarnation?.isSaving?
-    !1:e.isWritable===M(t)&&t.incarnation?.record?.phase!=="promoting"}function CO(t,e,n){if(t.server.state==="absent")return e;n.add("recovery",og(t,n.nextNumber));
-    let r=t.epochRecord?0:dl(t),s=e.report?.ballot===qe&&e.report.term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"reco\
-    vering",canServe:!1,ballot:qe,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:du,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:qe,
-    role:{},report:pg(o,e.report)}}function LO(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=Pp(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||void 0,skipsRejected:Cm(
-    t,s,r)||void 0};if(s.kind!=="leader"||!s.isWritable)return s;if(!M(t))return{...s,isWritable:!1};let o=E(t);return o?.role!=="replica"||Qt(o,t.plan.me)&&o.replicationId===
-    e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function DO(t,e,n){let{now:r,plan:s}=t;if(nn(e)||!M(t))return h({staysMaster:!1},
-    "demoting the server");let o=rn(e),{term:i}=e.record,a=i.master===s.ordinal&&e.peers.some(m=>m.term.epoch>i.epoch);if(!o&&(a||FO(t,e)))return h({staysMaster:!1},
+    t.skipsRejected===e.skipsRejected}var qx=100;function gg(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=z(t);if(o.length<r.size&&Gx(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
+    e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=Dd(i,a),c=u=>u.choice&&Ar(u.ballot,d),l=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.
+    ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function Gx(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);if(e.term.
+    master===n.ordinal&&e.joinedWith?.run===s.run)return jd(e,o,"leading");let i=!Qe(t)&&(s.state==="waiting"||R(t)?.keys===0);return jd(e,o,i?"empty":void 0)}function Sg(t,e,n,r,s){
+    if(!n)return Kx(t,e,s);let{ballot:o,choice:i,record:a}=n,d=Xx(t,n,r),c=d.kind==="sealed"&&R(t)?.role==="master",l=c?s.add("demotion",zx(t,n,e.replaced)):void 0,
+    u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",hg(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?Jx(t,n,p,u,r):void 0,m=f?.
+    stream&&s.add("scan",Zx(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Xe(a,-1,Qe(t)).file});let y=s.add("adoption",fg(t,n)),S=t.isSavingRecord?void 0:
+    y??eO(t,n,u,f);S&&s.add("record",tO(t,a,S));let w=sO(t),A=w!=="down"&&w!=="unresponsive",b=u.kind==="leader"&&w!=="down"&&Sl(p,u),E=i!==void 0&&sn(n)&&(!f||uo(f,
+    i.position)),_={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:w,canServe:oO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.override&&!0,ballot:o,
+    position:Mr(n)&&Yx(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:cd})=>cd),replication:r.replication,isLeading:b,isPreparing:E?
+    A:u.kind==="leader"&&w!=="down"&&!b,...nO(t,a,u.kind==="follower"&&!r.isExiting)},{replaced:G}=l??{};return{...y&&a.term.master===n.ordinal&&y.term.master!==n.ordinal?
+    {ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:G,isDeposed:c,report:vg(_,e.report)}}function Yx(t,e){return!e.isWritable&&t.incarnation?.isSaving?
+    !1:e.isWritable===M(t)&&t.incarnation?.record?.phase!=="promoting"}function Kx(t,e,n){if(t.server.state==="absent")return e;n.add("recovery",pg(t,n.nextNumber));
+    let r=t.epochRecord?0:yl(t),s=e.report?.ballot===ze&&e.report.term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"reco\
+    vering",canServe:!1,ballot:ze,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:fu,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:ze,
+    role:{},report:vg(o,e.report)}}function Xx(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=Np(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||void 0,skipsRejected:Bm(
+    t,s,r)||void 0};if(s.kind!=="leader"||!s.isWritable)return s;if(!M(t))return{...s,isWritable:!1};let o=R(t);return o?.role!=="replica"||en(o,t.plan.me)&&o.replicationId===
+    e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function zx(t,e,n){let{now:r,plan:s}=t;if(sn(e)||!M(t))return h({staysMaster:!1},
+    "demoting the server");let o=on(e),{term:i}=e.record,a=i.master===s.ordinal&&e.peers.some(m=>m.term.epoch>i.epoch);if(!o&&(a||Qx(t,e)))return h({staysMaster:!1},
     "demoting the replaced master");if(!o||o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let d=n??{at:r},{epoch:c,votes:l}=L(t,d.at),
-    u=c>=o.epoch&&l>=x(s.sentinels.length),p=r-d.at;if(!u&&p<TO&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:d},"waitin\
-    g for the announcement",m),again:20}}let f={staysMaster:!1,replaced:{...d,hasRedirected:!0}};return{...h(f,"redirecting the clients"),again:10}}function FO(t,{ballot:e}){
-    let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=L(t,n-F);return s>e.epoch&&o!==r.me&&i>=x(r.sentinels.length)}function jO(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{
-    record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Xe(ag(t,i),a,ze(t));if(d==="waiting")return ol(t,l);let u=cg(t,n,r);if(!(!u||c===void 0||o||Qe(t)&&!s))return ol(
-    t,tn(i,a,{run:c,info:u})??l)}function $O(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"read\
-    ing the AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!E(t)?.isOnDisk)return h(void 0,"not needed");let i=s.nextNumber();
-    return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function WO(t,e,n,r){if(n.kind!=="sealed")return Tp(e);let{plan:s,server:o}=t,
-    i=E(t),a=xp(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Qe(t)?Cd(e,d):kp(e,d,s.strict&&s.syncsWrites)??Cd(e,d)}function UO(t,e,n){
+    u=c>=o.epoch&&l>=O(s.sentinels.length),p=r-d.at;if(!u&&p<qx&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:d},"waitin\
+    g for the announcement",m),again:20}}let f={staysMaster:!1,replaced:{...d,hasRedirected:!0}};return{...h(f,"redirecting the clients"),again:10}}function Qx(t,{ballot:e}){
+    let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=L(t,n-F);return s>e.epoch&&o!==r.me&&i>=O(r.sentinels.length)}function Jx(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{
+    record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Xe(mg(t,i),a,Qe(t));if(d==="waiting")return fl(t,l);let u=yg(t,n,r);if(!(!u||c===void 0||o||Je(t)&&!s))return fl(
+    t,rn(i,a,{run:c,info:u})??l)}function Zx(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"read\
+    ing the AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!R(t)?.isOnDisk)return h(void 0,"not needed");let i=s.nextNumber();
+    return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function eO(t,e,n,r){if(n.kind!=="sealed")return Dp(e);let{plan:s,server:o}=t,
+    i=R(t),a=_p(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Je(t)?Fd(e,d):Cp(e,d,s.strict&&s.syncsWrites)??Fd(e,d)}function tO(t,e,n){
     let{plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(n.term!==e.term&&i!==r.ordinal){let c=e.term.master===r.ordinal&&e.joinedWith?.run===t.server.
-    run?"demote":"follow";d.push(g(c,{newMaster:D(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(g("elected",{epoch:o})),n.term.isWritable&&E(t)?.isOnDisk)for(let l of[
+    run?"demote":"follow";d.push(g(c,{newMaster:D(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(g("elected",{epoch:o})),n.term.isWritable&&R(t)?.isOnDisk)for(let l of[
     "incomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){
     let{unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{phase:"active",id:l,writer:u?.writer}})}}return{...h(void 0,"writing to the volume"),orders:[...a,
-    {do:"save-record",record:n}],log:d}}function BO(t,e,n){let r=n&&HO(t,e);return{hasCaughtUp:r,aofId:r?Ro(t):void 0}}function HO(t,e){let[n,{run:r}]=[E(t),t.server];
-    return!n?.linkUp||r===void 0?!1:tn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function VO(t){let{server:e,now:n,data:r}=t;return e.state==="waiting"?
-    r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":cu(t)?Pe(t)<e.since?"loading":"down":t.busySince!==void 0?In(t)?"busy":"unresponsive":te(C(
-    t),n)?"unresponsive":E(t)?.loading===!1?"running":"loading"}function qO(t,{isStopping:e,health:n}){let{strict:r,syncsWrites:s}=t.plan,o=r&&s&&E(t)?.isOnDisk===!1;
-    return!e&&!o&&!n?.disk?.hasFailed&&!t.isGatewayDown}function pg(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(
-    e[r]))return t}return e}var GO=900,YO=3e3,ys=50,KO=10,XO=200,fg={heartbeat:So+ys};function mg(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
-    etection is off in this topology");let i=E(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+fg.heartbeat;
-    if(a===void 0||a!==e.master||!c)return h({master:a,since:d},"the master is reachable",fg);if(ia(e))return h(e,"the master's node was reported as lost",hg);if(e.
-    probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<YO?h(e,"the master's heartbeats have not been steady for long enough \
-    for node loss detection"):zO(t,e,a,s-o.lastAt,n)}function zO(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
+    {do:"save-record",record:n}],log:d}}function nO(t,e,n){let r=n&&rO(t,e);return{hasCaughtUp:r,aofId:r?Mo(t):void 0}}function rO(t,e){let[n,{run:r}]=[R(t),t.server];
+    return!n?.linkUp||r===void 0?!1:rn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function sO(t){let{server:e,now:n,data:r}=t;return e.state==="waiting"?
+    r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":mu(t)?Ie(t)<e.since?"loading":"down":t.busySince!==void 0?Pn(t)?"busy":"unresponsive":Z(C(
+    t),n)?"unresponsive":R(t)?.loading===!1?"running":"loading"}function oO(t,{isStopping:e,health:n}){let{strict:r,syncsWrites:s}=t.plan,o=r&&s&&R(t)?.isOnDisk===!1;
+    return!e&&!o&&!n?.disk?.hasFailed&&!t.isGatewayDown}function vg(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(
+    e[r]))return t}return e}var iO=900,aO=3e3,ys=50,dO=10,cO=200,wg={heartbeat:So+ys};function bg(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
+    etection is off in this topology");let i=R(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+wg.heartbeat;
+    if(a===void 0||a!==e.master||!c)return h({master:a,since:d},"the master is reachable",wg);if(da(e))return h(e,"the master's node was reported as lost",Rg);if(e.
+    probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<aO?h(e,"the master's heartbeats have not been steady for long enough \
+    for node loss detection"):lO(t,e,a,s-o.lastAt,n)}function lO(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
     void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.
-    filter(({at:y})=>i-y>=XO).length;if(r>=GO&&l>=KO)return{memory:{...e,declaredLostAt:i},orders:[],needs:hg,why:"the master's node is lost",log:[g("node-lost",{master:n,
+    filter(({at:y})=>i-y>=cO).length;if(r>=iO&&l>=dO)return{memory:{...e,declaredLostAt:i},orders:[],needs:Rg,why:"the master's node is lost",log:[g("node-lost",{master:n,
     silentMs:Math.round(r),attempts:d.length})],again:ys};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<ys)return{...h(e,u),again:ys-
     (i-p)};let f=s(),m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,
-    again:ys}}var hg={sentinels:50,own:50};function ia({declaredLostAt:t}){return t!==void 0}var QO=5,JO=2e4,ZO=6e5;function yg(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<ZO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!vn(n))return h(
-    {askedAt:o},"nothing to move");let i=_(t);if(i.some(({hasLeftSlowDisk:u})=>u))return h({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
-    disk?.latencyMs??0)/QO,d=i.filter(u=>u.hasCaughtUp&&u.canServe&&u.disk&&u.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
-    disk");let{since:c=s}=e,l=d.filter(u=>!ie(u)).map(({ordinal:u})=>u);return s-c<JO||l.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:l.sort((u,p)=>u-
-    p),askedAt:s},"moving to a faster disk")}var gg="/switchover";var fl=3e3,vg=100,ex=1e3,tx=5e3,nx=150,rx=15e3,sx=3,ox=38e3,ix=4;function wg(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
-    "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&M(t),f=(b,A)=>{let v=u?.term.
-    epoch??0,R=b==="slow-disk"?n.fasterReplicas:void 0;return Sg(t,d,{cause:b,request:A,candidates:R,phase:"preflight",since:i,epoch:v,elections:0},n)};if(r&&r.id!==
-    c?.request?.id&&!l?.some(({id:b})=>b===r.id)){let b=lx(t,d,r,p,n.isFenced);return b===void 0?f("requested",r):ml(d,{id:r.id,outcome:"refused",reason:b})}if(c)return Sg(
-    t,d,c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):ax(t,d,n,i-s);if(!p||n.isFenced||d.stopping)return h(d,"no switchover");if(n.fasterReplicas)return f(
-    "slow-disk");if(!t.plan.strict)return h(d,"no switchover");let y=u.server==="running"&&Ji(t,u.term.epoch)?d.downSince??i:void 0,S=cx(t,u,y);return S?f(S):h(y===
-    d.downSince?d:{...d,downSince:y},"no switchover")}function ax(t,e,{own:n,cannotSync:r},s){return(!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="run\
-    ning")&&s<fl?yt(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-ox&&dx(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:Ag(t,h(e,
-    "not master"),n)}function dx(t,e){let{servers:n,minReplicas:r}=t.plan,s=_(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
-    (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&M(t)&&a.length<r}function cx(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
-    if(i&&_(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=T(a,s-F);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
-    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function bg({current:t},e){if(!(!t||t.phase==="preflight"||e.
+    again:ys}}var Rg={sentinels:50,own:50};function da({declaredLostAt:t}){return t!==void 0}var uO=5,pO=2e4,fO=6e5;function Eg(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<fO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!wn(n))return h(
+    {askedAt:o},"nothing to move");let i=T(t);if(i.some(({hasLeftSlowDisk:u})=>u))return h({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
+    disk?.latencyMs??0)/uO,d=i.filter(u=>u.hasCaughtUp&&u.canServe&&u.disk&&u.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
+    disk");let{since:c=s}=e,l=d.filter(u=>!oe(u)).map(({ordinal:u})=>u);return s-c<pO||l.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:l.sort((u,p)=>u-
+    p),askedAt:s},"moving to a faster disk")}var Ag="/switchover";var bl=3e3,xg=100,mO=1e3,hO=5e3,yO=150,gO=15e3,SO=3,vO=38e3,wO=4;function Og(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
+    "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&M(t),f=(w,A)=>{let b=u?.term.
+    epoch??0,E=w==="slow-disk"?n.fasterReplicas:void 0;return Mg(t,d,{cause:w,request:A,candidates:E,phase:"preflight",since:i,epoch:b,elections:0},n)};if(r&&r.id!==
+    c?.request?.id&&!l?.some(({id:w})=>w===r.id)){let w=AO(t,d,r,p,n.isFenced);return w===void 0?f("requested",r):Rl(d,{id:r.id,outcome:"refused",reason:w})}if(c)return Mg(
+    t,d,c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):bO(t,d,n,i-s);if(!p||n.isFenced||d.stopping)return h(d,"no switchover");if(n.fasterReplicas)return f(
+    "slow-disk");if(!t.plan.strict)return h(d,"no switchover");let y=u.server==="running"&&ea(t,u.term.epoch)?d.downSince??i:void 0,S=EO(t,u,y);return S?f(S):h(y===
+    d.downSince?d:{...d,downSince:y},"no switchover")}function bO(t,e,{own:n,cannotSync:r},s){return(!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="run\
+    ning")&&s<bl?ht(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-vO&&RO(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:Tg(t,h(e,
+    "not master"),n)}function RO(t,e){let{servers:n,minReplicas:r}=t.plan,s=T(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
+    (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&M(t)&&a.length<r}function EO(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
+    if(i&&T(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=I(a,s-F);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
+    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function kg({current:t},e){if(!(!t||t.phase==="preflight"||e.
     ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function gs({current:t,stopping:e}){return t?.pausedAt!==
-    void 0||e!==void 0}function lx({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
+    void 0||e!==void 0}function AO({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
     chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
-    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function Sg(t,e,n,{own:r,hasVotes:s,
-    pausedAt:o,lag:i}){let{now:a,realNow:d}=t,c={...e,current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return fx(t,c,r);if(!r?.isLeading)return ht(t,c,"the \
-    server has exited");let l=_(t);return l.length>0&&l.every(({isStopping:u})=>u)?ht(t,c,"all replicas are stopping"):n.phase==="preflight"?ux(t,c,i):n.phase==="ca\
-    tch-up"?px(t,c,o):n.phase==="votes"&&s?yt({...c,current:{...n,phase:"catch-up",since:a,pausedAt:d}},"pausing writes",{}):a-n.since<fl?yt(c,"starting the electio\
-    n",{}):ht(t,c,"too few Sentinels or agents are reachable for an election")}function ux(t,e,n){let{now:r,plan:s}=t,{current:o}=e,{since:i,request:a,cause:d}=o,c=y=>r-
-    i<fl?yt(e,y,{own:20,servers:20,sentinels:20}):ht(t,e,y),l=C(t),u=I(l,i);if(!l||!u)return c("the master does not reply");if(a&&o.elections===0){let y=L(t,i);if(y.
-    answered<x(s.sentinels.length))return c("too few Sentinels reply to form a majority");if(y.master!==s.me||y.epoch!==a.epoch)return ht(t,e,"a failover or another\
-     switchover has started since the request was made")}let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&l.infoAt-S.caughtUpAt<=vg),f=Rg(t,o).map(y=>Eg(
-    t,y,u,i,()=>p(y)));return f.includes(void 0)?{...yt({...e,current:{...o,phase:"votes",since:r}},"starting the election",{}),log:[g("switchover-started",{from:s.
-    me,reason:d})]}:c(f.join(", and ")||"there is no replica")}function Rg(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{servers:r,ordinal:s}=t.plan,
-    o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=j(t,a);return d?.skipped?2:d&&(ie(d)||vn(d)||d.disk?.isFull)?1:0};return o.toSorted((a,d)=>i(a)-i(d))}function Eg(t,e,n,r,s=o=>o.
-    offset>=n.offset){let o=`server ${e}`,i=t.servers.get(t.plan.servers[e]),a=I(i,r);if(!a||Ne(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} i\
+    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function Mg(t,e,n,{own:r,hasVotes:s,
+    pausedAt:o,lag:i}){let{now:a,realNow:d}=t,c={...e,current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return OO(t,c,r);if(!r?.isLeading)return mt(t,c,"the \
+    server has exited");let l=T(t);return l.length>0&&l.every(({isStopping:u})=>u)?mt(t,c,"all replicas are stopping"):n.phase==="preflight"?MO(t,c,i):n.phase==="ca\
+    tch-up"?xO(t,c,o):n.phase==="votes"&&s?ht({...c,current:{...n,phase:"catch-up",since:a,pausedAt:d}},"pausing writes",{}):a-n.since<bl?ht(c,"starting the electio\
+    n",{}):mt(t,c,"too few Sentinels or agents are reachable for an election")}function MO(t,e,n){let{now:r,plan:s}=t,{current:o}=e,{since:i,request:a,cause:d}=o,c=y=>r-
+    i<bl?ht(e,y,{own:20,servers:20,sentinels:20}):mt(t,e,y),l=C(t),u=P(l,i);if(!l||!u)return c("the master does not reply");if(a&&o.elections===0){let y=L(t,i);if(y.
+    answered<O(s.sentinels.length))return c("too few Sentinels reply to form a majority");if(y.master!==s.me||y.epoch!==a.epoch)return mt(t,e,"a failover or another\
+     switchover has started since the request was made")}let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&l.infoAt-S.caughtUpAt<=xg),f=Pg(t,o).map(y=>Ig(
+    t,y,u,i,()=>p(y)));return f.includes(void 0)?{...ht({...e,current:{...o,phase:"votes",since:r}},"starting the election",{}),log:[g("switchover-started",{from:s.
+    me,reason:d})]}:c(f.join(", and ")||"there is no replica")}function Pg(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{servers:r,ordinal:s}=t.plan,
+    o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=j(t,a);return d?.skipped?2:d&&(oe(d)||wn(d)||d.disk?.isFull)?1:0};return o.toSorted((a,d)=>i(a)-i(d))}function Ig(t,e,n,r,s=o=>o.
+    offset>=n.offset){let o=`server ${e}`,i=t.servers.get(t.plan.servers[e]),a=P(i,r);if(!a||De(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} i\
     s loading data`;if(a.replicationId!==n.replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=j(t,e);if(!d)return`the agent of ${o} does\
-     not reply`;let c=_(t).some(l=>l.hasCaughtUp&&l.canServe&&!ie(l));return d.disk?.hasFailed||ie(d)&&c?`the disk of ${o} has failed or stalls`:d.canServe?s(a)?void 0:
-    `${o} is more than ${vg} ms behind the master`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function px(t,e,n){let{now:r}=t,
-    {current:s}=e,o=n===void 0?void 0:I(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Rg(t,s),c=d.find(p=>Eg(t,p,o,n)===void 0),l=d.find(p=>j(t,p)?.canServe&&
-    j(t,p)?.hasCaughtUp),u=d.find(p=>p===c||p===l);if(c!==void 0&&(c===u||i>=nx))return yt({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the ele\
-    ction",{})}let a=s.cause==="pod-stopping"||n===void 0?tx:ex;return i<a?yt(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):ht(t,e,`the rep\
-    lica did not catch up within ${a/1e3} s`)}function fx(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let b=i.elections+
-    1;if(b>=sx)return ht(t,e,"this server was elected again");let{cause:A,request:v,candidates:R}=i;return yt({...e,current:{cause:A,request:v,candidates:R,phase:"p\
-    reflight",since:r,epoch:a,elections:b}},"trying again",{})}let c=D(t,d),l=L(t,i.since),u=l.epoch>i.epoch&&l.votes>=x(o.sentinels.length),p=i.pausedMs??(u?Math.round(
-    s-(i.pausedAt??s)):void 0);if(!u||d===void 0||d===o.ordinal||E(t)?.master!==c)return n.server==="down"||n.server==="stopped"?ht(t,e,"the server has exited"):r-i.
-    since>=rx?ht(t,e,"the election did not finish in time"):yt({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&
-    (i.phase!=="election"||d!==(f.to??d)))return ht(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?ml(
-    y,{id:f.id,outcome:"switched",master:d,writesPausedMs:m}):yt(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function ht(t,{current:e,
-    ...n},r){let o=e.pausedAt!==void 0?"aborted":"refused";if(e.request)return ml(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,
-    r),log:[g(`switchover-${o}`,{},r)]};let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Ag(t,{...h(n,r),log:i})}function Ag(t,e,n){
-    return{...e,memory:{...e.memory,stopping:{run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:Vf(t,n)}]}}function ml(t,e){let n=[e,...t.results??[]].slice(
-    0,ix),r=e.outcome==="switched"?[]:[g(`switchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function yt(t,e,n){return{...h(
-    t,e,n),again:20}}var Ss=250,mx=250,hx=500,yx=700,gx=5e3;function Mg(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!r.strict||r.holdsReplies)return h(e,"fencing is off in thi\
-    s topology");let a=E(t);if(!a)return h(aa(e),"no server");if(a.role!=="master")return i.fenced?xg(e,"no longer master"):h(aa(e),"not master");if(!n)return h(i.fenced?
-    kg(e):aa(e),"a switchover is in progress");if(i.fenced)return wx(t,e,a);let d=Sx(t,a);if(d.replicas>=r.minReplicas)return h(aa(e),"enough replicas confirm write\
-    s",hl);let{sentinelsRepliedAt:c}=o,l=hl,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-c<Ss)return{memory:e,orders:[],
-    needs:l,why:u,again:Ss-(s-c)};let p=o.unconfirmedSince??s,f=Ex(t,p);return f>=x(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:l,
-    why:u,again:Ss}:s-p<mx||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:Ss},why:"too few replicas confir\
-    m writes; querying the Sentinels",again:50}:{...Og({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[g("fenced",{replying:f,sentinels:r.sentinels.length,reason:"\
-    replicas-and-sentinel-majority-unreachable"})]}}function Og(t){return{...h(t,"isolated: writes are paused",vx),again:200}}function Sx(t,e){let{confirmed:n,now:r,
-    confirmPendingSince:s=r}=t;if(r-s>=hx)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<F)return n;let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=gt).length;return{
-    askedAt:C(t)?.infoAt??-1/0,replicas:o}}var hl={confirmed:Ss,own:1e3},vx={own:200,sentinels:200};function wx(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(
-    t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-gt>=o).length,d=Math.max(o+1,s-gt),c=L(t,d),l=c.answered===0||c.master===r.me,u=l&&a>=r.minReplicas?
-    e.fence.replicasConnectedSince??s:void 0,p=bx(t,d)>=x(r.sentinels.length),f=u!==void 0&&s-u>=gx&&!Rx(t,d);return l&&p||f?xg(e,"no longer isolated"):Og({fence:{fencedAt:o,
-    replicasConnectedSince:u},saved:e.saved})}function xg(t,e){return{...h(kg(t),e,hl),log:[g("fence-lifted")]}}function bx(t,e){let n=Math.max(yx,t.plan.downAfter/
-    2),r=0;for(let s of t.sentinels.values()){let o=T(s,e);(o!==void 0&&!Pg(o)&&o.heardMs<=n||!o&&Ne(s)&&s.askedAt>=e)&&r++}return r}function Rx(t,e){return[...t.sentinels.
-    values()].some(n=>{let r=T(n,e);return r!==void 0&&Pg(r)})}function Pg({subjectivelyDown:t,objectivelyDown:e}){return t||e}function Ex(t,e){let n=0;for(let{contact:r,
-    askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function aa(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}
-    function kg({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var Ax=6e3,Ig=1e4,Mx=500;function Tg(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(_g,"no server");let a=yl(t,e),d=E(t),c=n!==void 0&&d?.
-    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=Mx||!c&&a.pausedAt!==
+     not reply`;let c=T(t).some(l=>l.hasCaughtUp&&l.canServe&&!oe(l));return d.disk?.hasFailed||oe(d)&&c?`the disk of ${o} has failed or stalls`:d.canServe?s(a)?void 0:
+    `${o} is more than ${xg} ms behind the master`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function xO(t,e,n){let{now:r}=t,
+    {current:s}=e,o=n===void 0?void 0:P(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Pg(t,s),c=d.find(p=>Ig(t,p,o,n)===void 0),l=d.find(p=>j(t,p)?.canServe&&
+    j(t,p)?.hasCaughtUp),u=d.find(p=>p===c||p===l);if(c!==void 0&&(c===u||i>=yO))return ht({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the ele\
+    ction",{})}let a=s.cause==="pod-stopping"||n===void 0?hO:mO;return i<a?ht(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):mt(t,e,`the rep\
+    lica did not catch up within ${a/1e3} s`)}function OO(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let w=i.elections+
+    1;if(w>=SO)return mt(t,e,"this server was elected again");let{cause:A,request:b,candidates:E}=i;return ht({...e,current:{cause:A,request:b,candidates:E,phase:"p\
+    reflight",since:r,epoch:a,elections:w}},"trying again",{})}let c=D(t,d),l=L(t,i.since),u=l.epoch>i.epoch&&l.votes>=O(o.sentinels.length),p=i.pausedMs??(u?Math.round(
+    s-(i.pausedAt??s)):void 0);if(!u||d===void 0||d===o.ordinal||R(t)?.master!==c)return n.server==="down"||n.server==="stopped"?mt(t,e,"the server has exited"):r-i.
+    since>=gO?mt(t,e,"the election did not finish in time"):ht({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&
+    (i.phase!=="election"||d!==(f.to??d)))return mt(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?Rl(
+    y,{id:f.id,outcome:"switched",master:d,writesPausedMs:m}):ht(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function mt(t,{current:e,
+    ...n},r){let o=e.pausedAt!==void 0?"aborted":"refused";if(e.request)return Rl(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,
+    r),log:[g(`switchover-${o}`,{},r)]};let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Tg(t,{...h(n,r),log:i})}function Tg(t,e,n){
+    return{...e,memory:{...e.memory,stopping:{run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:em(t,n)}]}}function Rl(t,e){let n=[e,...t.results??[]].slice(
+    0,wO),r=e.outcome==="switched"?[]:[g(`switchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function ht(t,e,n){return{...h(
+    t,e,n),again:20}}var Ss=250,kO=250,PO=500,IO=700,TO=5e3;function _g(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!r.strict||r.holdsReplies)return h(e,"fencing is off in thi\
+    s topology");let a=R(t);if(!a)return h(ca(e),"no server");if(a.role!=="master")return i.fenced?Cg(e,"no longer master"):h(ca(e),"not master");if(!n)return h(i.fenced?
+    Dg(e):ca(e),"a switchover is in progress");if(i.fenced)return CO(t,e,a);let d=_O(t,a);if(d.replicas>=r.minReplicas)return h(ca(e),"enough replicas confirm write\
+    s",El);let{sentinelsRepliedAt:c}=o,l=El,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-c<Ss)return{memory:e,orders:[],
+    needs:l,why:u,again:Ss-(s-c)};let p=o.unconfirmedSince??s,f=FO(t,p);return f>=O(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:l,
+    why:u,again:Ss}:s-p<kO||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:Ss},why:"too few replicas confir\
+    m writes; querying the Sentinels",again:50}:{...Ng({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[g("fenced",{replying:f,sentinels:r.sentinels.length,reason:"\
+    replicas-and-sentinel-majority-unreachable"})]}}function Ng(t){return{...h(t,"isolated: writes are paused",NO),again:200}}function _O(t,e){let{confirmed:n,now:r,
+    confirmPendingSince:s=r}=t;if(r-s>=PO)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<F)return n;let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=yt).length;return{
+    askedAt:C(t)?.infoAt??-1/0,replicas:o}}var El={confirmed:Ss,own:1e3},NO={own:200,sentinels:200};function CO(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(
+    t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-yt>=o).length,d=Math.max(o+1,s-yt),c=L(t,d),l=c.answered===0||c.master===r.me,u=l&&a>=r.minReplicas?
+    e.fence.replicasConnectedSince??s:void 0,p=LO(t,d)>=O(r.sentinels.length),f=u!==void 0&&s-u>=TO&&!DO(t,d);return l&&p||f?Cg(e,"no longer isolated"):Ng({fence:{fencedAt:o,
+    replicasConnectedSince:u},saved:e.saved})}function Cg(t,e){return{...h(Dg(t),e,El),log:[g("fence-lifted")]}}function LO(t,e){let n=Math.max(IO,t.plan.downAfter/
+    2),r=0;for(let s of t.sentinels.values()){let o=I(s,e);(o!==void 0&&!Lg(o)&&o.heardMs<=n||!o&&De(s)&&s.askedAt>=e)&&r++}return r}function DO(t,e){return[...t.sentinels.
+    values()].some(n=>{let r=I(n,e);return r!==void 0&&Lg(r)})}function Lg({subjectivelyDown:t,objectivelyDown:e}){return t||e}function FO(t,e){let n=0;for(let{contact:r,
+    askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function ca(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}
+    function Dg({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var jO=6e3,Fg=1e4,$O=500;function jg(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h($g,"no server");let a=Al(t,e),d=R(t),c=n!==void 0&&d?.
+    role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=$O||!c&&a.pausedAt!==
     void 0;if(!d||a.pending||!u)return{...h(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"\
-    unpause",number:p}]};let m=n==="fenced"||n==="throttled"?o.downAfter+Ax:Math.max(Ig,o.grace-Ig),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pau\
-    se",ms:m,drains:y,number:p}];return a.mayBePaused&&S.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:S,again:100}}var _g={mayBePaused:!1};
-    function yl({results:t,now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.
-    pausedAt??e}:_g}var Ox=700;function Ng(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<Zr)return xx(t,r===e.offset?e:{...e,offset:r});
+    unpause",number:p}]};let m=n==="fenced"||n==="throttled"?o.downAfter+jO:Math.max(Fg,o.grace-Fg),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pau\
+    se",ms:m,drains:y,number:p}];return a.mayBePaused&&S.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:S,again:100}}var $g={mayBePaused:!1};
+    function Al({results:t,now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.
+    pausedAt??e}:$g}var WO=700;function Wg(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<Zr)return UO(t,r===e.offset?e:{...e,offset:r});
     let i=Math.max(e.behindUntil??n,n)-o,a=o<0?s.run:e.sentinelRun,d={...e,offset:r,step:{ms:o,at:n},behindUntil:i,sentinelRun:a};return{...h(d,"the clock has stepp\
-    ed"),log:[g("clock-stepped",{aheadMs:o})],again:1}}function xx({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return h(n,"the clock is steady");
-    let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=Ox?{...h({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:h(
-    n,o)}function Cg({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var Sl=6e4,Px=500,kx=1e4,gl=50,Ix=20;function Fg(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the\
-     server is not listening");let a=Tx(t,n,r);if(a!==void 0)return Lg(t,e,{reason:a});if(o-(t.busySince??o)>=kx&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,
+    ed"),log:[g("clock-stepped",{aheadMs:o})],again:1}}function UO({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return h(n,"the clock is steady");
+    let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=WO?{...h({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:h(
+    n,o)}function Ug({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var xl=6e4,BO=500,HO=1e4,Ml=50,VO=20;function Vg(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the\
+     server is not listening");let a=qO(t,n,r);if(a!==void 0)return Bg(t,e,{reason:a});if(o-(t.busySince??o)>=HO&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,
     scriptKilledAt:o},"killing the script"),orders:[{do:"kill-script"}]};let{confirmPendingSince:d}=t,{answeredAt:c=Number.NEGATIVE_INFINITY}=i,u=d!==void 0&&d>c?o-
-    d:0;if(i.pendingSince===void 0)return h(e,"the server replies",u>=150?{own:100}:{});let p=o-i.pendingSince,f=p>=Px?Math.max(p,u):p,m=Math.max(Sl,r.isStopping?s.
-    grace:0),S=s.strict&&!s.holdsReplies&&n&&!Kn(t,r.own)?s.maxLag:m,b={orders:[],needs:{},why:"waiting for the server's reply",again:gl};if(f<S-2*gl)return{...b,memory:e};
-    let A=Nx(t,e),v={...e,runs:A};return f<S||o-A.since<gl?{...b,memory:v}:Lg(t,v,{silentMs:Math.round(f),limitMs:S,reason:"unresponsive"})}function Tx(t,e,{own:n,isUnloaded:r,
-    hasLostFile:s,needsRepair:o}){let{plan:i,now:a,server:d,busySince:c,divergedRun:l}=t;return n?.server==="recovering"?"record-lost":Et(t)?.isStaged?"recovering-f\
-    rom-a-copy":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:Qe(t)&&E(t)?.master===i.me?"full-sync-failed":l&&l===d.run&&E(t)?.linkUp?"re\
-    plica-was-writable":o?"commands-skipped":e&&_x(t,n)?"replaced-while-unresponsive":c===void 0||!i.strict||!e?void 0:In(t)?_(t).length+1<x(i.servers.length)&&!i.holdsReplies&&
-    a-c>=i.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function _x(t,e){let{plan:n,now:r,server:s}=t;return!n.strict||n.holdsReplies||!e||e.ballot.epoch<=
-    e.term.epoch?!1:C(t)?.answeredAt===void 0&&r-s.since>=n.maxLag/2}function Lg({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<5e3?{...h(e,"the server was k\
-    illed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}function Nx({now:t,realNow:e},{runs:n}){let r=e-
-    t;return n!==void 0&&r-n.stalledMs<Ix?n:{since:t,stalledMs:r}}var Dg=8e3,Cx=20;function jg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<
-    r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<Cx?i.everyMs:Dg};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentine\
-    l is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.percent<js){let l={everyMs:vl,seenAt:n.at,normalSamples:a+1};return h(l,"CPU usage i\
+    d:0;if(i.pendingSince===void 0)return h(e,"the server replies",u>=150?{own:100}:{});let p=o-i.pendingSince,f=p>=BO?Math.max(p,u):p,m=Math.max(xl,r.isStopping?s.
+    grace:0),S=s.strict&&!s.holdsReplies&&n&&!Kn(t,r.own)?s.maxLag:m,w={orders:[],needs:{},why:"waiting for the server's reply",again:Ml};if(f<S-2*Ml)return{...w,memory:e};
+    let A=YO(t,e),b={...e,runs:A};return f<S||o-A.since<Ml?{...w,memory:b}:Bg(t,b,{silentMs:Math.round(f),limitMs:S,reason:"unresponsive"})}function qO(t,e,{own:n,isUnloaded:r,
+    hasLostFile:s,needsRepair:o}){let{plan:i,now:a,server:d,busySince:c,divergedRun:l}=t;return n?.server==="recovering"?"record-lost":bt(t)?.isStaged?"recovering-f\
+    rom-a-copy":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:Je(t)&&R(t)?.master===i.me?"full-sync-failed":l&&l===d.run&&R(t)?.linkUp?"re\
+    plica-was-writable":o?"commands-skipped":e&&GO(t,n)?"replaced-while-unresponsive":c===void 0||!i.strict||!e?void 0:Pn(t)?T(t).length+1<O(i.servers.length)&&!i.holdsReplies&&
+    a-c>=i.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function GO(t,e){let{plan:n,now:r,server:s}=t;return!n.strict||n.holdsReplies||!e||e.ballot.epoch<=
+    e.term.epoch?!1:C(t)?.answeredAt===void 0&&r-s.since>=n.maxLag/2}function Bg({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<5e3?{...h(e,"the server was k\
+    illed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}function YO({now:t,realNow:e},{runs:n}){let r=e-
+    t;return n!==void 0&&r-n.stalledMs<VO?n:{since:t,stalledMs:r}}var Hg=8e3,KO=20;function qg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<
+    r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<KO?i.everyMs:Hg};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentine\
+    l is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.percent<Fs){let l={everyMs:Ol,seenAt:n.at,normalSamples:a+1};return h(l,"CPU usage i\
     s normal",d)}if(!i.isBusy){let l={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return h(l,"CPU usage is high; the Sentinel may be in a busy loop",d)}let c=Math.min(
-    Dg,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("se\
-    ntinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var vl=1e3;var Lx=5e3,Dx=6e4;function $g(t,e){let{incarnation:n,now:r}=t,s=E(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(rr,"no active server");if(n.isSaving)return h(
+    Hg,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("se\
+    ntinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Ol=1e3;var XO=5e3,zO=6e4;function Gg(t,e){let{incarnation:n,now:r}=t,s=R(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(rr,"no active server");if(n.isSaving)return h(
     e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return H(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return h(
-    rr,"the master has an ID for its data set");let c=e.askingSince??r,l=Ve(t).map(i).find(Boolean),u=Ve(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<Lx?h({askingSince:c},
-    "asking",ve):{...B({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:rr}}if(!s.linkUp)return h(rr,"no link to a master");let{checked:a}=e;if(a?.master===
-    s.master&&r-a.at<Dx)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(rr,"querying the master",ve);if(d!==o.id){let c=n.peers.
-    get(s.master)?.record,l=c?.phase==="active"?ut([o,c]):o.writer;return{...B({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:rr}}return h({checked:{master:s.
-    master,at:r}},"the ID of the data set is current")}var rr={};var Fx="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
-    er site is gone for good",jx="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Wg(t){
-    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!M(t)?!0:Q(t).some(({ballot:o})=>!o.isWritable)}function Ug(t){
-    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",ve);if(!e||e.phase==="new"||n)return r;let s=$x(t,e),o=ut([e,...s]);if(!o||o===e.
-    writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===Yt(e)||a&&H(d)?{...B({...e,writer:o},i),log:[]}:a?B(nl(t,e,d),i):
-    B(wl(e,o),i)}function $x(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
-    d=s?.term.master??-1,l=Q(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Bg(t){
-    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!Wx(t,a.record)),s=ut([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Yt(a)||s.role==="active"&&(a.writer?.
-    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function Wx({plan:t,epochRecord:e,isSavingRecord:n},r){
-    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function Hg(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
-    !yn(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!M(t))return;if(!n.isSite)return{...h(e,Fx),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
-    if(!(o>=r.since)&&!Ve(t).some(i=>I(t.servers.get(i),s-F)))return{...h(e,jx,{servers:200}),again:100}}function Vg(t){return t.order==="writer"||t.order==="allow-\
-    start"}function qg(t,e){return!(e.order==="writer"&&!yn(e.writer))&&!t.observed.incarnation.isSite?U(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
-    ter"?Ux(t,e):U(e)}function Ux(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(em(s,r.writer))return U(e);if(!tm(s,r.writer))return U(e,"The role of t\
-    he topology was changed by another request.");if(H(r)&&o!=="fenced")return U(e,Ko);let i=d=>({...B(d,`role-${o}`),memory:{}});if(r.phase==="active")return o==="\
-    standby"?U(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:wl(r,s));let a=yn(s)?n.isHead:o!=="active";return r.phase!=="re\
-    ceiving"||!a?U(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?Bx(t,e)??i({...vs(n,r),writer:s}):r.load?.replaces?i(wl(
-    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function Bx(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=I(C(n),r.command?.sentAt??
-    s);if(!(i?.master===o&&!i.loading))return r.command?mt(r,"detaching from the bridge"):!i||i.loading?Je(t,e,"The head is not running, or is loading its data."):Rn(
-    t,a=>({do:"set-feeder",number:a}))}function wl({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
-    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function vs({epochRecord:t},e){let n=e.writer&&nm(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
-    epoch,writer:n}}var Hx=4e3,Kg="The head has no link to the feeder (the process that imports data).";function Xg(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
-    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=Hx;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
+    rr,"the master has an ID for its data set");let c=e.askingSince??r,l=Ge(t).map(i).find(Boolean),u=Ge(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<XO?h({askingSince:c},
+    "asking",we):{...B({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:rr}}if(!s.linkUp)return h(rr,"no link to a master");let{checked:a}=e;if(a?.master===
+    s.master&&r-a.at<zO)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(rr,"querying the master",we);if(d!==o.id){let c=n.peers.
+    get(s.master)?.record,l=c?.phase==="active"?lt([o,c]):o.writer;return{...B({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:rr}}return h({checked:{master:s.
+    master,at:r}},"the ID of the data set is current")}var rr={};var QO="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
+    er site is gone for good",JO="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Yg(t){
+    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!M(t)?!0:z(t).some(({ballot:o})=>!o.isWritable)}function Kg(t){
+    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",we);if(!e||e.phase==="new"||n)return r;let s=ZO(t,e),o=lt([e,...s]);if(!o||o===e.
+    writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===Kt(e)||a&&H(d)?{...B({...e,writer:o},i),log:[]}:a?B(ll(t,e,d),i):
+    B(kl(e,o),i)}function ZO(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
+    d=s?.term.master??-1,l=z(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Xg(t){
+    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!e0(t,a.record)),s=lt([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Kt(a)||s.role==="active"&&(a.writer?.
+    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function e0({plan:t,epochRecord:e,isSavingRecord:n},r){
+    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function zg(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
+    !Sn(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!M(t))return;if(!n.isSite)return{...h(e,QO),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
+    if(!(o>=r.since)&&!Ge(t).some(i=>P(t.servers.get(i),s-F)))return{...h(e,JO,{servers:200}),again:100}}function Qg(t){return t.order==="writer"||t.order==="allow-\
+    start"}function Jg(t,e){return!(e.order==="writer"&&!Sn(e.writer))&&!t.observed.incarnation.isSite?U(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
+    ter"?t0(t,e):U(e)}function t0(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(lm(s,r.writer))return U(e);if(!um(s,r.writer))return U(e,"The role of t\
+    he topology was changed by another request.");if(H(r)&&o!=="fenced")return U(e,Jo);let i=d=>({...B(d,`role-${o}`),memory:{}});if(r.phase==="active")return o==="\
+    standby"?U(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:kl(r,s));let a=Sn(s)?n.isHead:o!=="active";return r.phase!=="re\
+    ceiving"||!a?U(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?n0(t,e)??i({...vs(n,r),writer:s}):r.load?.replaces?i(kl(
+    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function n0(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=P(C(n),r.command?.sentAt??
+    s);if(!(i?.master===o&&!i.loading))return r.command?ft(r,"detaching from the bridge"):!i||i.loading?et(t,e,"The head is not running, or is loading its data."):En(
+    t,a=>({do:"set-feeder",number:a}))}function kl({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
+    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function vs({epochRecord:t},e){let n=e.writer&&pm(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
+    epoch,writer:n}}var r0=4e3,tS="The head has no link to the feeder (the process that imports data).";function nS(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=r0;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
     i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?U(i):{...h({},"promoting",{nearest:10}),
-    again:100}}if(i.order==="restore"&&H(s)&&i.id===s.load?.replaces?.id)return U(i);if(!t.isHead&&En(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
-    riter"&&i.writer.migration))return mt({},"becoming the head");let c=Vx(t,s,r);if(c)return U(i,c);let l=Gx({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
-    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?U(i,"The order timed out."):l}function Vx(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
-    "record"||r.order==="promote"?qx(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:rm)}function qx(t,e,n){if(e.
+    again:100}}if(i.order==="restore"&&H(s)&&i.id===s.load?.replaces?.id)return U(i);if(!t.isHead&&An(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
+    riter"&&i.writer.migration))return ft({},"becoming the head");let c=s0(t,s,r);if(c)return U(i,c);let l=i0({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
+    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?U(i,"The order timed out."):l}function s0(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
+    "record"||r.order==="promote"?o0(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:fm)}function o0(t,e,n){if(e.
     phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head\
-     accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>Yt(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
-    import would replace.`;let{writer:s}=e,o=yn(s)?s:void 0,{servers:i}=t.plan,a=sa(t).filter(c=>i.includes(c));if(!(H(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
+     accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>Kt(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
+    import would replace.`;let{writer:s}=e,o=Sn(s)?s:void 0,{servers:i}=t.plan,a=ia(t).filter(c=>i.includes(c));if(!(H(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
     "complete"&&a.length>i.length/2)return"Most servers do not reply, so the topology may already have been promoted.";if(H(e))return n.order==="attach"&&!n.discard?
-    Ko:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
-    ndby, and only the other site's data set.";if(n.order==="promote"&&lc(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${lc(s)}.`}function Gx(t,e){
-    if(Vg(e))return qg(t,e);switch(e.order){case"attach":return Yx(t,e);case"record":return Kx(t,e);case"promote":return Xx(t,e);case"restore":return Qy(t,e);case"r\
-    eplace":return rg(t,e)}}function Yx(t,e){let{record:n}=t;if(yn(n.writer)&&!H(n))return Gg(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
+    Jo:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
+    ndby, and only the other site's data set.";if(n.order==="promote"&&Sc(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${Sc(s)}.`}function i0(t,e){
+    if(Qg(e))return Jg(t,e);switch(e.order){case"attach":return a0(t,e);case"record":return d0(t,e);case"promote":return c0(t,e);case"restore":return sg(t,e);case"r\
+    eplace":return lg(t,e)}}function a0(t,e){let{record:n}=t;if(Sn(n.writer)&&!H(n))return Zg(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
     if(o.source!==r)return U(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
-    state!=="loading"||o.source!==r)return Zg(n,{source:r,state:"loading"});return zg(t,e)??Gg(t,e)}function zg(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
-    state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Ve(n).filter(u=>!o.has(u)),a=I(C(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
-    a.replicas.some(p=>p.address===u),c=Ve(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!H(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
-    indexOf(c);return Je(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function Gg(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
-    command){let d=I(C(n),t.receivedAt);return!d||d.loading?Je(t,e,"The head is not running, or is loading its files."):Rn(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
-    number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?U(e,"The head did not accept REPLICAOF."):i==="done"&&Gt(n,I(C(n),r.command.sentAt))?
-    U(e):mt(r,"attaching")}function Kx(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(Jg(r,e.load))===JSON.stringify(r))return zg(t,e)??U(e);if(e.load.
-    state==="complete"&&r.load?.state!=="complete"){let o=I(C(n),s);if(!o||!bl(o))return Je(t,e,Kg)}return Zg(r,e.load)}function Xx(t,e){let{observed:n,record:r,memory:s,
-    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let l=I(C(n),o),u=l&&bl(l)?Yg(n,l,e.offset,o):Kg;if(u)return Je(
-    t,e,u);let p=oa(l?.keys??0,al(r));return p?U(e,p):Rn(t,f=>({do:"set-feeder",number:f}))}let i=I(C(n),s.command.sentAt);if(!i||Gt(n,i))return mt(s,"detaching fro\
-    m the feeder");let a=Yg(n,i,e.offset,o);if(a)return U(e,a);let d=eg(n,r.load,Qg(n,i,e.offset,o)),c=vs(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
-    eder-request"),memory:s}}function Yg(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=Qg(t,e,n,
-    r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function Qg(t,e,n,r){return Ve(t).filter(
-    o=>{let i=I(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!bl(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function bl({
-    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Jg(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function Zg(t,e){let n=[g("load",{state:e.state,
-    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:Jg(t,e)}],needs:{},why:"saving",log:n}}var zx=3e4;function eS(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Wg(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",Jy(c));let l=Bg(Zy(c)),u=()=>r.hasOrdered("save-incarnation")?Qx(l):l;r.hasOrdered("save-\
-    incarnation")||r.add("leader-record",zy(c)),a&&r.add("writer",Ug(u())),o?.phase==="promoting"?r.add("promotion",e0(u(),o)):o?.phase!=="active"&&r.add("phase",Yy(
-    u()));let p=r.add("feeder-order",Xg(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",t0(u(),o)),{feederOrder:p,
-    feederLostAt:r.add("feeder",Jx(l,e.feederLostAt))})}function tS(t){let{incarnation:e}=t;return!e||!rl({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
-    sl(t)}function Qx(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function Jx(t,e=t.now){let n=E(t);if(!t.isHead||!Gt(t,n)||n?.linkUp||n?.syncing||t.
-    incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<zx)return h(e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-l\
-    ost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var Zx=500;function e0(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"wa\
-    iting for a majority of the servers to record the promotion",ve);if(t.promoteOrdered)return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;
-    if([...n.peers.values()].some(u=>u.record.phase==="active")||tl(t,e.promotedIn))return B({...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,
-    c=r?.term.isWritable===!1&&r.term.epoch>i,l=ut([...n.peers.values()].map(u=>u.record));return!c||n.peers.size===0?s:B({...d,phase:"receiving",writer:l},"promoti\
-    on-superseded")}function t0(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return h(void 0,"not ordered");let s=I(C(t),r-Zx),o={...h(
-    void 0,"promoting",{own:20}),again:20};if(_(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)return{...o,orders:[{do:"forget-promote"}],log:[g("order-refused",
+    state!=="loading"||o.source!==r)return iS(n,{source:r,state:"loading"});return rS(t,e)??Zg(t,e)}function rS(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
+    state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Ge(n).filter(u=>!o.has(u)),a=P(C(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
+    a.replicas.some(p=>p.address===u),c=Ge(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!H(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
+    indexOf(c);return et(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function Zg(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
+    command){let d=P(C(n),t.receivedAt);return!d||d.loading?et(t,e,"The head is not running, or is loading its files."):En(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
+    number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?U(e,"The head did not accept REPLICAOF."):i==="done"&&Yt(n,P(C(n),r.command.sentAt))?
+    U(e):ft(r,"attaching")}function d0(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(oS(r,e.load))===JSON.stringify(r))return rS(t,e)??U(e);if(e.load.
+    state==="complete"&&r.load?.state!=="complete"){let o=P(C(n),s);if(!o||!Pl(o))return et(t,e,tS)}return iS(r,e.load)}function c0(t,e){let{observed:n,record:r,memory:s,
+    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let l=P(C(n),o),u=l&&Pl(l)?eS(n,l,e.offset,o):tS;if(u)return et(
+    t,e,u);let p=aa(l?.keys??0,hl(r));return p?U(e,p):En(t,f=>({do:"set-feeder",number:f}))}let i=P(C(n),s.command.sentAt);if(!i||Yt(n,i))return ft(s,"detaching fro\
+    m the feeder");let a=eS(n,i,e.offset,o);if(a)return U(e,a);let d=ag(n,r.load,sS(n,i,e.offset,o)),c=vs(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
+    eder-request"),memory:s}}function eS(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=sS(t,e,n,
+    r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function sS(t,e,n,r){return Ge(t).filter(
+    o=>{let i=P(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!Pl(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function Pl({
+    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function oS(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function iS(t,e){let n=[g("load",{state:e.state,
+    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:oS(t,e)}],needs:{},why:"saving",log:n}}var l0=3e4;function aS(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Yg(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",og(c));let l=Xg(ig(c)),u=()=>r.hasOrdered("save-incarnation")?u0(l):l;r.hasOrdered("save-\
+    incarnation")||r.add("leader-record",rg(c)),a&&r.add("writer",Kg(u())),o?.phase==="promoting"?r.add("promotion",m0(u(),o)):o?.phase!=="active"&&r.add("phase",eg(
+    u()));let p=r.add("feeder-order",nS(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",h0(u(),o)),{feederOrder:p,
+    feederLostAt:r.add("feeder",p0(l,e.feederLostAt))})}function dS(t){let{incarnation:e}=t;return!e||!ul({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
+    pl(t)}function u0(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function p0(t,e=t.now){let n=R(t);if(!t.isHead||!Yt(t,n)||n?.linkUp||n?.syncing||t.
+    incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<l0)return h(e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-l\
+    ost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var f0=500;function m0(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"wa\
+    iting for a majority of the servers to record the promotion",we);if(t.promoteOrdered)return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;
+    if([...n.peers.values()].some(u=>u.record.phase==="active")||cl(t,e.promotedIn))return B({...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,
+    c=r?.term.isWritable===!1&&r.term.epoch>i,l=lt([...n.peers.values()].map(u=>u.record));return!c||n.peers.size===0?s:B({...d,phase:"receiving",writer:l},"promoti\
+    on-superseded")}function h0(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return h(void 0,"not ordered");let s=P(C(t),r-f0),o={...h(
+    void 0,"promoting",{own:20}),again:20};if(T(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)return{...o,orders:[{do:"forget-promote"}],log:[g("order-refused",
     {order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (the process that imports data).")]};if(!t.isHead||!s||s.loading)return o;
-    if(Gt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,isPending:void 0};return B(vs(t,{...e,writer:i}),"manual-promot\
-    ion")}function Rl(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;let s=r?.term??Q(t).find(({isLeading:i})=>i)?.term,o=D(t,s?.
-    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var n0=3e3,r0={own:20,servers:250},nS={own:250,servers:250};function rS(t,e,n){let{plan:r,now:s}=t,o=E(t);if(!r.flowControl)return h(void 0,"flow control is off\
-     in this topology");if(o?.role!=="master")return h(void 0,"not master");let i=r.maxLag/2,a=ea(n,r),d=a&&s0(a,e?i/2:i)?s:e?.slowAt;if(d===void 0)return h(void 0,
-    "the replicas keep up");if(s-d>=n0)return{...h(void 0,"no replica is slow"),log:[g("flow-control-ended")]};if(!a)return h(e,"too few replicas acknowledge",nS);let{
-    offset:c,lagMs:l}=a,u=e?.progress??[],p=u.at(-1)?.offset===c?u:[...u,{offset:c,at:s}],f=p.filter((S,b)=>(p[b+1]?.at??s)>s-i),m=c-(f[0]?.offset??c),y=l>r.maxLag||
-    l>0&&o.offset-c>m;return{...h({pausesWrites:y,slowAt:d,progress:f},"slowing the writers",y?nS:r0),log:e?[]:[g("flow-control-started",{lagMs:Math.round(l),limitMs:r.
-    maxLag})]}}function s0({isSlow:t,isLoading:e,isLagging:n,lagMs:r},s){return t&&r>=s||e&&n}var o0=100,iS=200,sS=50,i0=1e4,a0=2,d0=.7,oS=2500;function aS(t,e,n,r=!1){let s=E(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
-    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:iS})}return s.role==="master"?c0(t,e,s,n):p0(t,e,s,r&&!t.plan.strict)}function c0(t,{
-    maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=dS(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
+    if(Yt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,isPending:void 0};return B(vs(t,{...e,writer:i}),"manual-promot\
+    ion")}function Il(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;let s=r?.term??z(t).find(({isLeading:i})=>i)?.term,o=D(t,s?.
+    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var y0=3e3,g0={own:20,servers:250},cS={own:250,servers:250};function lS(t,e,n){let{plan:r,now:s}=t,o=R(t);if(!r.flowControl)return h(void 0,"flow control is off\
+     in this topology");if(o?.role!=="master")return h(void 0,"not master");let i=r.maxLag/2,a=na(n,r),d=a&&S0(a,e?i/2:i)?s:e?.slowAt;if(d===void 0)return h(void 0,
+    "the replicas keep up");if(s-d>=y0)return{...h(void 0,"no replica is slow"),log:[g("flow-control-ended")]};if(!a)return h(e,"too few replicas acknowledge",cS);let{
+    offset:c,lagMs:l}=a,u=e?.progress??[],p=u.at(-1)?.offset===c?u:[...u,{offset:c,at:s}],f=p.filter((S,w)=>(p[w+1]?.at??s)>s-i),m=c-(f[0]?.offset??c),y=l>r.maxLag||
+    l>0&&o.offset-c>m;return{...h({pausesWrites:y,slowAt:d,progress:f},"slowing the writers",y?cS:g0),log:e?[]:[g("flow-control-started",{lagMs:Math.round(l),limitMs:r.
+    maxLag})]}}function S0({isSlow:t,isLoading:e,isLagging:n,lagMs:r},s){return t&&r>=s||e&&n}var v0=100,fS=200,uS=50,w0=1e4,b0=2,R0=.7,pS=2500;function mS(t,e,n,r=!1){let s=R(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
+    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:fS})}return s.role==="master"?E0(t,e,s,n):x0(t,e,s,r&&!t.plan.strict)}function E0(t,{
+    maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=hS(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
     rity",{value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master",l=!1;if(t.plan.persistent&&s!==void 0){let m=s,
-    y=d&&Pe(t)-d.at>=1e3*d0,S=r.replicas.filter(({online:k})=>k).map(({address:k})=>k),b=_(t).flatMap(({aofId:k})=>k??[]),A=[Ro(t),...b,...S],v=d?.files.length!==A.
-    length||A.some(k=>!d?.files.includes(k)),R=d&&t.now-d.at>=i0,P=!d||d.epoch!==m||v||y&&r.changes!==d.changes||R,X=d?.epoch!==m||r.offset>d.offset;P&&X&&S.length>=
-    t.plan.minReplicas?(i.push({do:"mark",epoch:m,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:m,offset:r.offset,changes:r.changes+a0,files:A,at:t.now},c=
-    "master, position mark written"):l=b.some(k=>!d?.files.includes(k))}let u={maintenance:{role:"master",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
-    p=u0(t)?sS:1e3,f=l||d?.epoch!==s&&l0(t,s)?sS:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function l0(t,e){let{persistent:n,minReplicas:r}=t.
-    plan;return!n||e===void 0?!1:_(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function u0({now:t,plan:e,sentinels:n}){let r=T(n.get(e.nearest),
-    t-oS);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=T(s,t-oS);return o!==void 0&&o.epoch<r.epoch})}function p0(t,{maintenance:e,saved:n},r,s){let o=[],
-    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:iS,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!Qt(r,t.plan.me),p=Yr(t,n.restart)&&!l?
-    {...r,isOnDisk:!0}:r,{orders:f,holds:m}=dS(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&Pe(t)-(c??-1/0)>=
-    1e3/2){let[b,A]=s?[0,"lagging"]:[o0,"in-sync"];f.push({do:"set-priority",value:b}),o.push(g("priority",{value:b,reason:A})),c=t.now}return{memory:{maintenance:{
-    role:"replica",file:m,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function dS({
+    y=d&&Ie(t)-d.at>=1e3*R0,S=r.replicas.filter(({online:k})=>k).map(({address:k})=>k),w=T(t).flatMap(({aofId:k})=>k??[]),A=[Mo(t),...w,...S],b=d?.files.length!==A.
+    length||A.some(k=>!d?.files.includes(k)),E=d&&t.now-d.at>=w0,_=!d||d.epoch!==m||b||y&&r.changes!==d.changes||E,G=d?.epoch!==m||r.offset>d.offset;_&&G&&S.length>=
+    t.plan.minReplicas?(i.push({do:"mark",epoch:m,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:m,offset:r.offset,changes:r.changes+b0,files:A,at:t.now},c=
+    "master, position mark written"):l=w.some(k=>!d?.files.includes(k))}let u={maintenance:{role:"master",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
+    p=M0(t)?uS:1e3,f=l||d?.epoch!==s&&A0(t,s)?uS:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function A0(t,e){let{persistent:n,minReplicas:r}=t.
+    plan;return!n||e===void 0?!1:T(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function M0({now:t,plan:e,sentinels:n}){let r=I(n.get(e.nearest),
+    t-pS);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=I(s,t-pS);return o!==void 0&&o.epoch<r.epoch})}function x0(t,{maintenance:e,saved:n},r,s){let o=[],
+    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:fS,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!en(r,t.plan.me),p=Gr(t,n.restart)&&!l?
+    {...r,isOnDisk:!0}:r,{orders:f,holds:m}=hS(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&Ie(t)-(c??-1/0)>=
+    1e3/2){let[w,A]=s?[0,"lagging"]:[v0,"in-sync"];f.push({do:"set-priority",value:w}),o.push(g("priority",{value:w,reason:A})),c=t.now}return{memory:{maintenance:{
+    role:"replica",file:m,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function hS({
     persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"\
     set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:[
-    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var f0=3,El=1200,m0=4e3,h0=6e4,y0=h({},"no sync is failing");function cS(t,e,n){let{now:r,plan:s}=t,o=E(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
-    o.linkUp||n.isLeading)return y0;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
+    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var O0=3,Tl=1200,k0=4e3,P0=6e4,I0=h({},"no sync is failing");function yS(t,e,n){let{now:r,plan:s}=t,o=R(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
+    o.linkUp||n.isLeading)return I0;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
     if(r<(d.heldUntil??r))return h(d,"waiting before the next full sync");if(o.master===s.me)return h({...d,heldUntil:void 0},"the server has no master");let{tryingSince:c=r,
-    wasSyncing:l=!1}=d,u=l&&!o.syncing,p=(d.failures??0)+Number(u),f=a?!o.syncing&&(u||r-c>=El):u&&p>f0,m=I(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
-    S=(m??0)-(y??0);if(!f&&S<=(d.delayMs?1:s.servers.length+1)){let b={...d,tryingSince:c,failures:p,syncsBefore:y,wasSyncing:o.syncing,heldUntil:void 0};return h(b,
-    "trying to sync",r-c>=El?{servers:1e3}:void 0)}return g0(t,{...d,failures:p})}function g0({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(h0,
-    n.delayMs?2*n.delayMs:m0),a=t+i+e.ordinal*El;return{...h({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[g("full-sync-dela\
-    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var lS=50,uS=500,S0=3e3;function pS(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=D(t,n.master);if(c===void 0||d<r.epoch||o||
-    !n.isWritable||!M(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=Q(t).
-    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<lS)return{...h(l,"waiting for the replicas to join"),again:u+lS-i}}else{let m=(p??u)+
-    uS,y=!1;for(let S of t.sentinels.values())y||=(T(S,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
-    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function fS(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
-    s.ordinal)return Al;if(E(t)?.role!=="master"){for(let y of i.values())if(T(y,o-uS)?.failoverInProgress)return{...Al,needs:{own:50}};return Al}let{since:a,number:d}=e,
+    wasSyncing:l=!1}=d,u=l&&!o.syncing,p=(d.failures??0)+Number(u),f=a?!o.syncing&&(u||r-c>=Tl):u&&p>O0,m=P(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
+    S=(m??0)-(y??0);if(!f&&S<=(d.delayMs?1:s.servers.length+1)){let w={...d,tryingSince:c,failures:p,syncsBefore:y,wasSyncing:o.syncing,heldUntil:void 0};return h(w,
+    "trying to sync",r-c>=Tl?{servers:1e3}:void 0)}return T0(t,{...d,failures:p})}function T0({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(P0,
+    n.delayMs?2*n.delayMs:k0),a=t+i+e.ordinal*Tl;return{...h({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[g("full-sync-dela\
+    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var gS=50,SS=500,_0=3e3;function vS(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=D(t,n.master);if(c===void 0||d<r.epoch||o||
+    !n.isWritable||!M(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=z(t).
+    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<gS)return{...h(l,"waiting for the replicas to join"),again:u+gS-i}}else{let m=(p??u)+
+    SS,y=!1;for(let S of t.sentinels.values())y||=(I(S,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
+    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function wS(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
+    s.ordinal)return _l;if(R(t)?.role!=="master"){for(let y of i.values())if(I(y,o-SS)?.failoverInProgress)return{..._l,needs:{own:50}};return _l}let{since:a,number:d}=e,
     c={allReplicas:100};if(a===void 0){let y={since:o,number:r()};return{...h(y,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:y.number}]}}if(d===
-    void 0||o-a>S0)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:S})=>l.filter(b=>b.leader===
-    y&&b.epoch===S).length>=x(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
+    void 0||o-a>_0)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:S})=>l.filter(w=>w.leader===
+    y&&w.epoch===S).length>=O(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
     me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=u;return{...h({since:a},"announced the promotion",{sentinels:0}),
-    orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:D(t,n.master)})]}}var Al=h({},"no promotion by a Sen\
-    tinel");var da=2e9;function ws({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function mS(t){let{incarnation:e,plan:n,sentinel:r,
-    sentinels:s}=t;if(!ws(t)&&e?.record?.phase!=="promoting")return!1;let o=T(s.get(n.nearest),r.since);return o===void 0||o.downAfter===da}function ca(t){if(!ws(t))
-    return!1;let{now:e,plan:n,sentinel:r,sentinels:s}=t,o=e-F;return n.hasSentinel&&r.state!=="absent"&&!T(s.get(n.nearest),o)||L(t,o).answered<x(n.sentinels.length)}
-    function hS(t,{downAfter:e}){return t.downAfter===da&&t.monitorsReplica===!0&&t.heardMs<e}var yS=6e4,v0=400,w0=1e3,b0=500;function gS({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-w0,Math.floor(r/2))}function SS(t,e,n){let{plan:r,now:s,
-    sentinel:o}=t,i=t.sentinels.get(r.nearest),a=T(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(hS(a,r)&&!n.isNodeLost)
-    return{...h(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=R0(t,e.busyAt,n,a.master,i.viewAt-a.heardMs),
-    l=n.isPatient||d!==void 0?yS:r.downAfter,u=n.isNodeLost?v0:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is set");let{orderedAt:f=-1/0}=e,
-    m=p&&e.isConfirmed||a.downAfter===u&&i.viewAt>=f,y=!m&&(!p||i.viewAt>=f&&s-f>=b0);return{memory:{ms:u,run:o.run,isConfirmed:m,busyAt:d,orderedAt:y?s:f},orders:y?
-    [{do:"set-down-after",ms:u}]:[],needs:{nearest:200},why:`setting down-after to ${u} ms`,log:c}}function R0(t,e,{isMaster:n,own:r},s,o){let{now:i,plan:a,busySince:d}=t,
-    c=d===void 0?"running":In(t)?"busy":"unresponsive",l=n?c:j(t,a.servers.indexOf(s))?.server,p=((n?r?.server:l)==="unresponsive"||e!==void 0)&&Kn(t,r);if(l==="bus\
-    y"||p){let f=g("busy",{downAfterMs:yS,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===void 0?{}:l!=="running"?{log:[g(
-    "busy-timeout")]}:o<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var la={"read-only":"useless","master-isolated":"useless",unresponsive:"useless","failover-stuck":"useless","monitor-removed":"useless","clock-stepped":"blind",
-    "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},E0=Object.keys(
-    la),A0=3,M0=6e5,O0=25e3,vS={sentinels:1e3},wS={sentinels:250,claims:250};function bS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
-    return h(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=M0&&(i={...i,restarts:0}),
-    r-(i.killedAt??-1/0)<5e3)return h(i,"the local Sentinel was killed");let a=x0(t,n);return a?la[a]==="useless"?Ml(t,i,a):i.restarts>=A0?Rs(i,`${a}: waiting until\
-     the local Sentinel has run for 10 min`):la[a]==="blind"&&P0(t)?Ml(t,i,a):k0(t,i,a):Rs({...i,missing:void 0},"the local Sentinel needs no restart")}function x0({
-    restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return E0.find(s=>n.includes(s)||r.some(
-    o=>o.reason===s))}function P0({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&T(n.get(r),t-F)?.subjectivelyDown)}function k0(t,e,n){let{now:r,
-    plan:s}=t,o=la[n]!=="working",i=s.sentinels.filter(l=>!I0(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
-    a.since>=O0;return i.length>0&&!(o&&c)?Rs(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,vS):!o&&!c?Rs(d,`${n}: waiting until all Sentinels have been \
-    healthy for 25 s`,vS):T0(t,d,n)}function I0({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return bs(o,t)||o?.contact==="untrusted";let i=bs(o,t)?o?.view:void 0;
-    return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function T0(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
+    orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:D(t,n.master)})]}}var _l=h({},"no promotion by a Sen\
+    tinel");var la=2e9;function ws({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function bS(t){let{incarnation:e,plan:n,sentinel:r,
+    sentinels:s}=t;if(!ws(t)&&e?.record?.phase!=="promoting")return!1;let o=I(s.get(n.nearest),r.since);return o===void 0||o.downAfter===la}function ua(t){if(!ws(t))
+    return!1;let{now:e,plan:n,sentinel:r,sentinels:s}=t,o=e-F;return n.hasSentinel&&r.state!=="absent"&&!I(s.get(n.nearest),o)||L(t,o).answered<O(n.sentinels.length)}
+    function RS(t,{downAfter:e}){return t.downAfter===la&&t.monitorsReplica===!0&&t.heardMs<e}var ES=6e4,N0=400,C0=1e3,L0=500;function AS({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-C0,Math.floor(r/2))}function MS(t,e,n){let{plan:r,now:s,
+    sentinel:o}=t,i=t.sentinels.get(r.nearest),a=I(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(RS(a,r)&&!n.isNodeLost)
+    return{...h(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=D0(t,e.busyAt,n,a.master,i.viewAt-a.heardMs),
+    l=n.isPatient||d!==void 0?ES:r.downAfter,u=n.isNodeLost?N0:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is set");let{orderedAt:f=-1/0}=e,
+    m=p&&e.isConfirmed||a.downAfter===u&&i.viewAt>=f,y=!m&&(!p||i.viewAt>=f&&s-f>=L0);return{memory:{ms:u,run:o.run,isConfirmed:m,busyAt:d,orderedAt:y?s:f},orders:y?
+    [{do:"set-down-after",ms:u}]:[],needs:{nearest:200},why:`setting down-after to ${u} ms`,log:c}}function D0(t,e,{isMaster:n,own:r},s,o){let{now:i,plan:a,busySince:d}=t,
+    c=d===void 0?"running":Pn(t)?"busy":"unresponsive",l=n?c:j(t,a.servers.indexOf(s))?.server,p=((n?r?.server:l)==="unresponsive"||e!==void 0)&&Kn(t,r);if(l==="bus\
+    y"||p){let f=g("busy",{downAfterMs:ES,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===void 0?{}:l!=="running"?{log:[g(
+    "busy-timeout")]}:o<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var pa={"read-only":"useless","master-isolated":"useless",unresponsive:"useless","failover-stuck":"useless","monitor-removed":"useless","clock-stepped":"blind",
+    "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},F0=Object.keys(
+    pa),j0=3,$0=6e5,W0=25e3,xS={sentinels:1e3},OS={sentinels:250,claims:250};function kS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
+    return h(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=$0&&(i={...i,restarts:0}),
+    r-(i.killedAt??-1/0)<5e3)return h(i,"the local Sentinel was killed");let a=U0(t,n);return a?pa[a]==="useless"?Nl(t,i,a):i.restarts>=j0?Rs(i,`${a}: waiting until\
+     the local Sentinel has run for 10 min`):pa[a]==="blind"&&B0(t)?Nl(t,i,a):H0(t,i,a):Rs({...i,missing:void 0},"the local Sentinel needs no restart")}function U0({
+    restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return F0.find(s=>n.includes(s)||r.some(
+    o=>o.reason===s))}function B0({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&I(n.get(r),t-F)?.subjectivelyDown)}function H0(t,e,n){let{now:r,
+    plan:s}=t,o=pa[n]!=="working",i=s.sentinels.filter(l=>!V0(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
+    a.since>=W0;return i.length>0&&!(o&&c)?Rs(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,xS):!o&&!c?Rs(d,`${n}: waiting until all Sentinels have been \
+    healthy for 25 s`,xS):q0(t,d,n)}function V0({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return bs(o,t)||o?.contact==="untrusted";let i=bs(o,t)?o?.view:void 0;
+    return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function q0(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
     indexOf(s.nearest)).find(f=>{let m=o.get(f);return m?.contact==="untrusted"||bs(m,r)&&m?.claim?.isHeld});if(i)return Rs(e,`${n}: the Sentinel at ${i} restarts f\
-    irst`,wS);let a=f=>h({...e,claim:f},`${n}: claiming the next restart`,wS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
+    irst`,OS);let a=f=>h({...e,claim:f},`${n}: claiming the next restart`,OS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
     get(s.nearest);if(bs(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:l=r}=d,u=f=>f.claim?.isHeld===!1&&f.
-    claim.at>l;return[...o.values()].every(f=>f===c||!bs(f,r)||u(f)&&f.viewAt>l)?Ml(t,e,n):a({...d,shownAt:l})}function bs(t,e){return t?.contact==="answered"&&!te(
-    t,e)}function Rs(t,e,n){return t.claim?{...h({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:h(t,e,n)}function Ml({now:t},e,n){let r=e.restarts+
-    +(e.killedAt===void 0&&n!=="read-only");return{...h({...e,restarts:r,killedAt:t},`${n}: killing the local Sentinel`),orders:[{do:"end-sentinel",reason:n}],log:[
-    g("sentinel-killed",{reason:n})]}}var _0=1e4,N0=3e3;function RS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?MS(t,e):C0(t,e):h(e,"no Sentinel in this pod")}function ES({
-    now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=Sl}function C0(t,e){let{now:n,plan:r,sentinel:s,
-    sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=T(i,Math.max(s.since,n-2500));if(s.state!=="running"||!a)return h(e,"the local Sentinel does not reply yet",{nearest:200});
+    claim.at>l;return[...o.values()].every(f=>f===c||!bs(f,r)||u(f)&&f.viewAt>l)?Nl(t,e,n):a({...d,shownAt:l})}function bs(t,e){return t?.contact==="answered"&&!Z(t,
+    e)}function Rs(t,e,n){return t.claim?{...h({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:h(t,e,n)}function Nl({now:t},e,n){let r=e.restarts+ +(e.
+    killedAt===void 0&&n!=="read-only");return{...h({...e,restarts:r,killedAt:t},`${n}: killing the local Sentinel`),orders:[{do:"end-sentinel",reason:n}],log:[g("s\
+    entinel-killed",{reason:n})]}}var G0=1e4,Y0=3e3;function PS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?_S(t,e):K0(t,e):h(e,"no Sentinel in this pod")}function IS({
+    now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=xl}function K0(t,e){let{now:n,plan:r,sentinel:s,
+    sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=I(i,Math.max(s.since,n-2500));if(s.state!=="running"||!a)return h(e,"the local Sentinel does not reply yet",{nearest:200});
     let d=!!(o.hadData||e.sentinel.hadDataRecorded),c=d?{nearest:e.saved.patient?300:1e3}:{nearest:300,replicas:1e3},l={sentinel:e.sentinel,saved:e.saved,why:"the l\
     ocal Sentinel is running",orders:[],needs:c,log:[]};return!d&&a.hasLinkedReplica&&(l.orders.push({do:"set-fact",fact:"had-data",holds:!0}),l.sentinel={...l.sentinel,
-    hadDataRecorded:!0}),l.saved.patient&&L0(t,a,d,l),{memory:l.sentinel===e.sentinel&&l.saved===e.saved?e:{sentinel:l.sentinel,saved:l.saved},orders:l.orders,needs:c,
-    why:l.why,log:l.log}}function L0(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&F0(t,e.master);if(r.why="the local Sentinel has \
+    hadDataRecorded:!0}),l.saved.patient&&X0(t,a,d,l),{memory:l.sentinel===e.sentinel&&l.saved===e.saved?e:{sentinel:l.sentinel,saved:l.saved},orders:l.orders,needs:c,
+    why:l.why,log:l.log}}function X0(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&Q0(t,e.master);if(r.why="the local Sentinel has \
     not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||
-    e.epoch>0)&&s-o>=_0;if(a||!(e.met||d)){r.needs.servers=1e3,a&&D0(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
-    r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function D0(t,e){let{masterRepliesSince:n,
-    reconnectAfter:r=N0}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("senti\
-    nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function F0({servers:t,now:e},n){let r=t.
-    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var j0=1e4,$0=500;function AS(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
-    return ws(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?MS(t,e):h(e,"a cutover is pending"),needs:ca(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
-    h(e,"no Sentinel runs while the topology is read-only")}function MS(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
-    s>=t.sentinel.since&&n-s<5e3?{...h(e,"start requested"),again:100}:r.master!==void 0?OS(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
-    W0(t,ua(e,{adoptingSince:o,startedAt:void 0}),o)}function W0(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=V0(t,i?
-    a:o??n);if(d.asking!==void 0)return i?Ol(e):xl(e,`querying ${d.asking}`,{sentinels:200});let c=L(t,i?a:o??a,s.nearest),l=c.answered===0?B0(d):void 0;if(l!==void 0)
-    return xl(e,l,{sentinels:500});let u=U0(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return Ol(ua(e,{adopted:u,
-    seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,j0)+1e3;return{...Ol(ua(e,{adopted:u,seesDown:p,heldUntil:r+m})),log:[g("sentinel-start-delayed",
-    {seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return H0(t,ua(e,q0),u,c.answered)}function U0(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
-    epoch:n}:t}function B0({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
-    ach other's certificates":void 0}function H0(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
-    currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return OS(t,e,n?.master??o.servers[0],a,
-    d)}function ua(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function xl(t,e,n){return{...h(t,e,n),again:100}}function Ol(t){return xl(t,"delaying the start, \
-    so that this Sentinel cannot vote twice in one election",{sentinels:$0})}function V0(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
-    plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=T(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(te(
-    s,t.now))n.someUnreached=!0;else if(Ne(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
-    sed"||s.askedAt<e)return{...n,asking:r}}return n}var q0={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function OS(t,e,n,r,s){let o=t.sentinelState.
-    hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r,d=ws(t)&&{downAfter:da};return{memory:{sentinel:{...e.sentinel,startedAt:t.
+    e.epoch>0)&&s-o>=G0;if(a||!(e.met||d)){r.needs.servers=1e3,a&&z0(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
+    r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function z0(t,e){let{masterRepliesSince:n,
+    reconnectAfter:r=Y0}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("senti\
+    nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function Q0({servers:t,now:e},n){let r=t.
+    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var J0=1e4,Z0=500;function TS(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
+    return ws(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?_S(t,e):h(e,"a cutover is pending"),needs:ua(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
+    h(e,"no Sentinel runs while the topology is read-only")}function _S(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
+    s>=t.sentinel.since&&n-s<5e3?{...h(e,"start requested"),again:100}:r.master!==void 0?NS(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
+    ek(t,fa(e,{adoptingSince:o,startedAt:void 0}),o)}function ek(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=sk(t,i?
+    a:o??n);if(d.asking!==void 0)return i?Cl(e):Ll(e,`querying ${d.asking}`,{sentinels:200});let c=L(t,i?a:o??a,s.nearest),l=c.answered===0?nk(d):void 0;if(l!==void 0)
+    return Ll(e,l,{sentinels:500});let u=tk(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return Cl(fa(e,{adopted:u,
+    seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,J0)+1e3;return{...Cl(fa(e,{adopted:u,seesDown:p,heldUntil:r+m})),log:[g("sentinel-start-delayed",
+    {seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return rk(t,fa(e,ok),u,c.answered)}function tk(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
+    epoch:n}:t}function nk({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
+    ach other's certificates":void 0}function rk(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
+    currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return NS(t,e,n?.master??o.servers[0],a,
+    d)}function fa(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function Ll(t,e,n){return{...h(t,e,n),again:100}}function Cl(t){return Ll(t,"delaying the start, \
+    so that this Sentinel cannot vote twice in one election",{sentinels:Z0})}function sk(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
+    plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=I(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(Z(
+    s,t.now))n.someUnreached=!0;else if(De(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
+    sed"||s.askedAt<e)return{...n,asking:r}}return n}var ok={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function NS(t,e,n,r,s){let o=t.sentinelState.
+    hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r,d=ws(t)&&{downAfter:la};return{memory:{sentinel:{...e.sentinel,startedAt:t.
     now,graceSince:void 0},saved:{...e.saved,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i,...d}],needs:{},why:"star\
-    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var G0=4e3;function xS({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.strict||!t.hasSentinel||!o?.isLeading)return;let i=T(r.get(t.nearest),Math.max(n.since,e-
-    F));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function PS({now:t},e){return e!==void 0&&t-e>=G0}var Y0=1e3,pa=3e4,K0=8,fa=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=X0();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
+    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var ik=4e3;function CS({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.strict||!t.hasSentinel||!o?.isLeading)return;let i=I(r.get(t.nearest),Math.max(n.since,e-
+    F));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function LS({now:t},e){return e!==void 0&&t-e>=ik}var ak=1e3,ma=3e4,dk=8,ha=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=ck();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
     for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.needs[o];i!==void 0&&
     (a===void 0||i<a)&&(this.needs[o]=i)}return this.why.set(e,n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.again),n.memory}hasOrdered(e){return this.
     orders.some(n=>n.do===e)}reasonOf(e){return this.why.get(e)}logWaiting(e,n,r){if(r===void 0)return n.reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,
-    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=Y0&&e-a>=pa,c=e-(i[0]?.at??s)>=pa;if(!d&&!c)return{
-    reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).slice(0,K0-1);return{reason:r,since:s,changedAt:o,logged:[
+    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=ak&&e-a>=ma,c=e-(i[0]?.at??s)>=ma;if(!d&&!c)return{
+    reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).slice(0,dk-1);return{reason:r,since:s,changedAt:o,logged:[
     {reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,why:o,again:i}=this,{reason:a,since:d}=e.waiting;return{memory:e,orders:n,needs:s,log:r,why:o,waiting:a===
-    void 0?void 0:{reason:a,since:d},again:i}}};function X0(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,claims:void 0,
-    confirmed:void 0,heartbeat:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function Pl(t={}){return{saved:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:qe,role:{}},failover:{},switchover:{},announcement:{},
+    void 0?void 0:{reason:a,since:d},again:i}}};function ck(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,claims:void 0,
+    confirmed:void 0,heartbeat:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function Dl(t={}){return{saved:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:ze,role:{}},failover:{},switchover:{},announcement:{},
     sentinelPromotion:{},start:{},maintenance:{},lag:ps,throttle:void 0,failoverReadiness:{},pause:{mayBePaused:t.paused??!1},fence:{},nodeLoss:{},clientRedirect:{},
     hang:{},disk:{samples:[]},slowMaster:{},suspicion:void 0,rejections:{rejectedAt:t.hasSkipped?0:void 0},syncBackoff:{},clockStep:{},sentinel:{hadDataRecorded:!1},
-    sentinelRestart:{restarts:0},downAfter:{},busyLoop:{everyMs:vl,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function kS(t,e){let n=new fa(e.numbers),r={...e};r.receiving=eS(t,r.receiving,r.member.report,n);let s=tS(t);if(!s){t.plan.hasServer&&(z0(t,r,n),Q0(t,r,n),Z0(t,
-    r,n),eP(t,r,n)),nP(t,r,n);let i=bS(t,r.sentinelRestart,rP(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",Ng(t,r.clockStep));
-    let o=s?n.reasonOf("phase"):sP(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function z0(t,e,n){let{throttled:r=!1}=e.
-    saved;e.lag=n.add("lag",Py(t,e.lag,r)),e.throttle=n.add("flow-control",rS(t,e.throttle,e.lag));let s=e.throttle!==void 0;s!==r&&E(t)&&(e.saved={...e.saved,throttled:s});
-    let o=Lm(t,e.rejections,e.member.report,e.lag);e.rejections=n.add("rejected-commands",o);let i=e.rejections.rejectedAt!==void 0||void 0;i!==e.saved.hasSkipped&&
-    (e.saved={...e.saved,hasSkipped:i});let a=Gy(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",a)}function Q0(t,e,n){let{report:r}=e.member;
-    e.disk=n.add("disk",Tm(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",yg(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",Ry(t,e.suspicion,r)),e.syncBackoff=
-    n.add("sync-backoff",cS(t,e.syncBackoff,r))}function J0(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
-    n.epoch,...Fm(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function Z0(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=yl(t,e.pause);let{pausedAt:o}=e.
-    pause;e.nodeLoss=n.add("node-loss",mg(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,isFenced:e.saved.fenced,hasVotes:i,cannotSync:e.
-    syncBackoff.delayMs!==void 0,fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",wg(t,e.switchover,a));let d=lg(t,e.member);
-    if(d&&s){let b={member:d,own:s,switchover:bg(e.switchover,s),isNodeLost:ia(e.nodeLoss)},{failover:A,ballot:v,choice:R}=n.add("failover",$y(t,e.failover,b,n));e.
-    failover=A,(v||R)&&(d={...d,ballot:v??d.ballot,choice:R})}let c=e.switchover.stopping!==void 0,l=t.stopRequestedAt!==void 0||c,u=Yr(t,e.saved.restart),p=Uo(t,e.
-    saved.restart),f=ky(t,e.lag,s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=ug(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,isUnloaded:u,hasLostFile:p,replication:f,
-    isSyncHeld:m,skipsRejectedIn:e.saved.skipsRejectedIn,health:J0(t,e)},n),e.start=n.add("start",Hg(t,e.start)??Hf(t,e.start,d));let{report:y}=e.member;if(!y)return;
-    n.add("forced-promotion",kf(t,y)),e.announcement=n.add("announcement",pS(t,e.announcement,y));let S=fS(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sen\
-    tinel-promotion",S)}function eP(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.
+    sentinelRestart:{restarts:0},downAfter:{},busyLoop:{everyMs:Ol,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function DS(t,e){let n=new ha(e.numbers),r={...e};r.receiving=aS(t,r.receiving,r.member.report,n);let s=dS(t);if(!s){t.plan.hasServer&&(lk(t,r,n),uk(t,r,n),fk(t,
+    r,n),mk(t,r,n)),yk(t,r,n);let i=kS(t,r.sentinelRestart,gk(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",Wg(t,r.clockStep));
+    let o=s?n.reasonOf("phase"):Sk(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function lk(t,e,n){let{throttled:r=!1}=e.
+    saved;e.lag=n.add("lag",Ly(t,e.lag,r)),e.throttle=n.add("flow-control",lS(t,e.throttle,e.lag));let s=e.throttle!==void 0;s!==r&&R(t)&&(e.saved={...e.saved,throttled:s});
+    let o=Hm(t,e.rejections,e.member.report,e.lag);e.rejections=n.add("rejected-commands",o);let i=e.rejections.rejectedAt!==void 0||void 0;i!==e.saved.hasSkipped&&
+    (e.saved={...e.saved,hasSkipped:i});let a=Zy(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",a)}function uk(t,e,n){let{report:r}=e.member;
+    e.disk=n.add("disk",$m(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",Eg(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",Py(t,e.suspicion,r)),e.syncBackoff=
+    n.add("sync-backoff",yS(t,e.syncBackoff,r))}function pk(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
+    n.epoch,...qm(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function fk(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=Al(t,e.pause);let{pausedAt:o}=e.
+    pause;e.nodeLoss=n.add("node-loss",bg(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,isFenced:e.saved.fenced,hasVotes:i,cannotSync:e.
+    syncBackoff.delayMs!==void 0,fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",Og(t,e.switchover,a));let d=gg(t,e.member);
+    if(d&&s){let w={member:d,own:s,switchover:kg(e.switchover,s),isNodeLost:da(e.nodeLoss)},{failover:A,ballot:b,choice:E}=n.add("failover",Gy(t,e.failover,w,n));e.
+    failover=A,(b||E)&&(d={...d,ballot:b??d.ballot,choice:E})}let c=e.switchover.stopping!==void 0,l=t.stopRequestedAt!==void 0||c,u=Gr(t,e.saved.restart),p=qo(t,e.
+    saved.restart),f=Dy(t,e.lag,s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=Sg(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,isUnloaded:u,hasLostFile:p,replication:f,
+    isSyncHeld:m,skipsRejectedIn:e.saved.skipsRejectedIn,health:pk(t,e)},n),e.start=n.add("start",zg(t,e.start)??Zf(t,e.start,d));let{report:y}=e.member;if(!y)return;
+    n.add("forced-promotion",Cf(t,y)),e.announcement=n.add("announcement",vS(t,e.announcement,y));let S=wS(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sen\
+    tinel-promotion",S)}function mk(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.
     saved,seenAsMaster:!1,fenced:!1,skipsRejectedIn:void 0,restart:y&&{substitute:y}}}let{role:i}=e.member.role;if(i){let y=i.kind==="follower"&&i.skipsRejected?i.epoch:
     void 0;y!==e.saved.skipsRejectedIn&&(e.saved={...e.saved,skipsRejectedIn:y})}let a=o===!0||gs(e.switchover),d={fence:e.fence,saved:e.saved};Object.assign(e,n.add(
-    "fence",Mg(t,d,!a))),e.pause=n.add("pause",Tg(t,e.pause,tP(e),r));let c=e.pause.mayBePaused;c!==e.saved.paused&&(e.saved={...e.saved,paused:c});let l=s?.isLeading&&
-    !c?s.term.epoch:void 0,u={maintenance:e.maintenance,saved:e.saved},p=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",aS(t,u,
-    l,p)));let f=n.add("restart",qf(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:Yr(t,f),hasLostFile:Uo(t,f),isStopping:e.
-    switchover.stopping!==void 0,needsRepair:jm(t,s)};e.hang=n.add("hang",Fg(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.
-    add("incarnation-id",$g(t,e.incarnationId)))}function tP({switchover:t,member:e,saved:n,throttle:r}){return gs(t)?"switchover":e.isDeposed?"deposed":n.fenced?"f\
-    enced":r?.pausesWrites?"throttled":void 0}function nP(t,e,n){if(!M(t)){let{sentinel:d,saved:c}=e,l=AS(Rl(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentine\
-    l",l));return}e.clientRedirect=n.add("client-redirect",vy(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.
-    sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):RS(Rl(t),r);Object.assign(e,n.add(
-    "sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,isMaster:i,isNodeLost:ia(e.nodeLoss)};e.downAfter=n.add("down-after",SS(
-    t,e.downAfter,a)),e.sentinelElectedAt=xS(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("busy-loop",jg(t,e.busyLoop))}function rP(t,e){if(!M(t))return mS(t)?[]:[
-    "read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),ES(t)&&n.push("unresponsive"),PS(t,e.sentinelElectedAt)&&n.push("fail\
-    over-stuck"),Cg(t,e.clockStep)&&n.push("clock-stepped"),n}function sP(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&
-    M(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==ic)return n.reasonOf("start");if(!(!r&&
-    !Es(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function Es({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var ma=class{passwordRotations;renewal;staleEntries;clockSkew;memoryLimit;fragmentationGuard;workload;userPasswordRotation;settingsGuard;driver;tasks;constructor(e,n){
-    let{settings:r,plan:s,tlsStore:o,userPasswords:i,passwords:a,sentinelPasswords:d,transport:c,log:l}=e,{driver:u,lifecycle:p,executor:f,sentinelOrders:m}=n,{redis:y,
-    volume:S}=p;this.driver=u,this.passwordRotations=Rh(e).map(v=>new Oi(e,v,m));let b=v=>(R,P)=>u.requestRestart(v,R,P);this.renewal=o&&new Ki(e,o,b("tls")),this.userPasswordRotation=
-    i&&new xi(e,i),s.hasSentinel&&(this.staleEntries=new Fi(new ji(e,b("entries")))),s.hasServer&&(this.clockSkew=new Ii(e,c.servers),this.memoryLimit=new Ti(e,r.memory,
-    y),this.fragmentationGuard=new _i(e),this.workload=new Ci(e,()=>this.shouldAcceptWrites)),this.settingsGuard=new Ui(e,{requestRestart:b("settings"),downAfter:()=>u.
-    memory.downAfter.isConfirmed?u.memory.downAfter.ms:void 0,wasWritable:()=>{E(u.observed)?.role==="replica"&&(u.observed.divergedRun=u.observed.server.run)},followerRole:()=>{
-    let{report:v}=u.memory.member,{role:R,pending:P}=u.memory.member.role;return v?.hasCaughtUp&&P===void 0&&R?.kind==="follower"?R:void 0},reapply:v=>u.reapply(v),
-    overridesAof:()=>S.isConverting||this.mayLackData,log:n.log});let A=[rh(e,()=>u.peers.expireNearest()),...this.passwordRotations,this.userPasswordRotation,new Ri(
-    r,a,d,l),this.renewal,r.gatewayPort!==void 0&&new vi(e),this.staleEntries,this.clockSkew,this.memoryLimit,s.hasServer&&new Wi(e),this.fragmentationGuard,this.workload,
-    s.hasServer&&new Pi(y,r.memory,()=>u.memory.saved.seenAsMaster),this.settingsGuard,s.hasServer&&new Si(e,()=>u.memory.member.role.role?.kind==="leader"),r.snapshots&&
-    new ki(e,S,v=>f.enqueueWrite("convert-data",v)),qh(r.runDir)&&new Di(e,{isChangingMaster:()=>this.isChangingMaster,requestRestart:b("addresses"),reapplyRole:()=>u.
-    reapply("role")})];this.tasks=A.filter(v=>!!v)}get passwordStates(){let e=this.passwordRotations.map(({of:n,status:r})=>[n,r]);return{...Object.fromEntries(e),...this.
-    userPasswordRotation?.states}}tick(e){let n=1/0;for(let r of this.tasks)n=Math.min(n,r.tick(e));return n}get shouldAcceptWrites(){let{saved:e,switchover:n,member:r}=this.
-    driver.memory,s=e.fenced||n.current!==void 0||r.isDeposed;return E(this.driver.observed)?.role==="master"&&!s}get mayLackData(){let{observed:e,memory:n}=this.driver;
-    return n.saved.restart!==void 0||!E(e)||Qe(e)}get isChangingMaster(){let{observed:e,memory:n}=this.driver,{failoverInProgress:r}=L(e,e.now-fe);return r||n.switchover.
-    current!==void 0||Es(n)}};var ha=class{observed;within;get lateAt(){return this.observed&&this.within!==void 0?this.observed.lastAt+this.within:Number.POSITIVE_INFINITY}expectWithin(e,n){
+    "fence",_g(t,d,!a))),e.pause=n.add("pause",jg(t,e.pause,hk(e),r));let c=e.pause.mayBePaused;c!==e.saved.paused&&(e.saved={...e.saved,paused:c});let l=s?.isLeading&&
+    !c?s.term.epoch:void 0,u={maintenance:e.maintenance,saved:e.saved},p=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",mS(t,u,
+    l,p)));let f=n.add("restart",tm(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:Gr(t,f),hasLostFile:qo(t,f),isStopping:e.
+    switchover.stopping!==void 0,needsRepair:Gm(t,s)};e.hang=n.add("hang",Vg(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.
+    add("incarnation-id",Gg(t,e.incarnationId)))}function hk({switchover:t,member:e,saved:n,throttle:r}){return gs(t)?"switchover":e.isDeposed?"deposed":n.fenced?"f\
+    enced":r?.pausesWrites?"throttled":void 0}function yk(t,e,n){if(!M(t)){let{sentinel:d,saved:c}=e,l=TS(Il(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentine\
+    l",l));return}e.clientRedirect=n.add("client-redirect",xy(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.
+    sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):PS(Il(t),r);Object.assign(e,n.add(
+    "sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,isMaster:i,isNodeLost:da(e.nodeLoss)};e.downAfter=n.add("down-after",MS(
+    t,e.downAfter,a)),e.sentinelElectedAt=CS(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("busy-loop",qg(t,e.busyLoop))}function gk(t,e){if(!M(t))return bS(t)?[]:[
+    "read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),IS(t)&&n.push("unresponsive"),LS(t,e.sentinelElectedAt)&&n.push("fail\
+    over-stuck"),Ug(t,e.clockStep)&&n.push("clock-stepped"),n}function Sk(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&
+    M(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==mc)return n.reasonOf("start");if(!(!r&&
+    !Es(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function Es({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var ya=class{passwordRotation;renewal;staleEntries;clockSkew;memoryLimit;fragmentationGuard;workload;userPasswordRotation;settingsGuard;driver;tasks;constructor(e,n){
+    let{settings:r,plan:s,tlsStore:o,userPasswords:i,passwords:a,transport:d,log:c}=e,{driver:l,lifecycle:u,executor:p,sentinelOrders:f}=n,{redis:m,volume:y}=u;this.
+    driver=l,this.passwordRotation=new ki(e,f);let S=A=>(b,E)=>l.requestRestart(A,b,E);this.renewal=o&&new zi(e,o,S("tls")),this.userPasswordRotation=new Ii(e,i),s.
+    hasSentinel&&(this.staleEntries=new Wi(new Ui(e,S("entries")))),s.hasServer&&(this.clockSkew=new Ni(e,d.servers),this.memoryLimit=new Ci(e,r.memory,m),this.fragmentationGuard=
+    new Li(e),this.workload=new Fi(e,()=>this.shouldAcceptWrites)),this.settingsGuard=new Hi(e,{requestRestart:S("settings"),downAfter:()=>l.memory.downAfter.isConfirmed?
+    l.memory.downAfter.ms:void 0,wasWritable:()=>{R(l.observed)?.role==="replica"&&(l.observed.divergedRun=l.observed.server.run)},followerRole:()=>{let{report:A}=l.
+    memory.member,{role:b,pending:E}=l.memory.member.role;return A?.hasCaughtUp&&E===void 0&&b?.kind==="follower"?b:void 0},reapply:A=>l.reapply(A),overridesAof:()=>y.
+    isConverting||this.mayLackData,log:n.log});let w=[gh(e,()=>l.peers.expireNearest()),this.passwordRotation,this.userPasswordRotation,new Ai(r,a,c),this.renewal,r.
+    gatewayPort!==void 0&&new Ei(e),this.staleEntries,this.clockSkew,this.memoryLimit,s.hasServer&&new Bi(e),this.fragmentationGuard,this.workload,s.hasServer&&new Ti(
+    m,r.memory,()=>l.memory.saved.seenAsMaster),this.settingsGuard,s.hasServer&&new wi(e,()=>l.memory.member.role.role?.kind==="leader"),r.snapshots&&new _i(e,y,A=>p.
+    enqueueWrite("convert-data",A)),Qh(r.runDir)&&new $i(e,{isChangingMaster:()=>this.isChangingMaster,requestRestart:S("addresses"),reapplyRole:()=>l.reapply("role")})];
+    this.tasks=w.filter(A=>!!A)}get passwordStates(){return{"internal users":this.passwordRotation.status,...this.userPasswordRotation.states}}tick(e){let n=1/0;for(let r of this.
+    tasks)n=Math.min(n,r.tick(e));return n}get shouldAcceptWrites(){let{saved:e,switchover:n,member:r}=this.driver.memory,s=e.fenced||n.current!==void 0||r.isDeposed;
+    return R(this.driver.observed)?.role==="master"&&!s}get mayLackData(){let{observed:e,memory:n}=this.driver;return n.saved.restart!==void 0||!R(e)||Je(e)}get isChangingMaster(){
+    let{observed:e,memory:n}=this.driver,{failoverInProgress:r}=L(e,e.now-me);return r||n.switchover.current!==void 0||Es(n)}};var ga=class{observed;within;get lateAt(){return this.observed&&this.within!==void 0?this.observed.lastAt+this.within:Number.POSITIVE_INFINITY}expectWithin(e,n){
     this.within=this.observed&&e!==void 0&&n<this.observed.lastAt+e?e:void 0}received(e){let n=this.within!==void 0&&e<this.lateAt,{lastAt:r=Number.NEGATIVE_INFINITY,
-    steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var As=Number.NEGATIVE_INFINITY;function IS(){return{contact:"unknown",askedAt:As,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:As}}function TS(){return{
-    contact:"unknown",askedAt:As,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:As,vote:void 0,replicas:void 0,replicasAt:As,claim:void 0}}var sr=5e3,kl=200,oP=3,or=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var As=Number.NEGATIVE_INFINITY;function FS(){return{contact:"unknown",askedAt:As,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:As}}function jS(){return{
+    contact:"unknown",askedAt:As,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:As,vote:void 0,replicas:void 0,replicasAt:As,claim:void 0}}var sr=5e3,Fl=200,vk=3,or=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
-    let o=this.isConnected?oP:this.reconnectDelay(r),i=()=>Math.max(et(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
+    let o=this.isConnected?vk:this.reconnectDelay(r),i=()=>Math.max(nt(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
     dueAt=i(),s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,connectedOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.connection.connectedSince;
     if(n!==void 0&&e-Math.max(n,o??n)>=sr&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
     connectingSince!==void 0){let i=this.connectingSince+sr;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+sr}reconnectDelay(e){return this.
-    props.reconnectDelay?.(e)??kl}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
+    props.reconnectDelay?.(e)??Fl}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
     connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<sr))return this.connectingSince+
     sr}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
     connection.ask(e.query,n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.poll(e,this.props.now(),r):s==="closed"&&r?this.poll(e,this.props.now(),!1):this.conclude(
     e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,
     connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<sr){this.props.changed();return}}else
-    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=iP(r),d=r!=="same"||
+    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=wk(r),d=r!=="same"||
     s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};
-    function iP(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var aP=50,dP=10,cP=50,lP=200,uP=500,pP=2e3,fP=1e3;function mP({state:t,since:e},n,r){return t==="waiting"?uP:t==="running"&&r-e<pP?dP:n===void 0||r-n<fP?cP:lP}var ya=class{constructor(e){
+    function wk(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var bk=50,Rk=10,Ek=50,Ak=200,Mk=500,xk=2e3,Ok=1e3;function kk({state:t,since:e},n,r){return t==="waiting"?Mk:t==="running"&&r-e<xk?Rk:n===void 0||r-n<Ok?Ek:Ak}var Sa=class{constructor(e){
     this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(r)),this.nearest=this.
     sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)],this.confirm=this.addConfirmation()),this.all=
     [...this.serverPollers,...this.sentinelPollers,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;serverPollers;sentinelPollers;nearest;own;confirm;confirmSeen={
@@ -1808,38 +1814,38 @@ data:
     POSITIVE_INFINITY;for(let s of this.all)r=Math.min(r,s.tick(e));return r}scheduleServers({own:e,servers:n,confirmed:r},s){let o=Number.POSITIVE_INFINITY;for(let i of this.
     serverPollers)i===this.own?(e!==void 0&&(o=Math.min(o,i.want("info",i.isConnected?e:0,s))),r!==void 0&&i.isConnected&&(o=Math.min(o,this.confirm.want("confirm",
     r,s)))):n!==void 0&&(o=Math.min(o,i.want("info",n,s)));return o}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=e.reconnect;let s=Number.
-    POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?_S(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
-    _S(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),e.claims!==void 0&&
+    POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?$S(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
+    $S(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),e.claims!==void 0&&
     (s=Math.min(s,o.want("claim",e.claims,n))),i&&r&&e.cpu!==void 0&&(s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,
-    unchanged:i}=this.props,a=IS();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new or({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(
+    unchanged:i}=this.props,a=FS();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new or({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(
     e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:l=>this.localDelay(l),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){
     let{plan:e,transport:n,now:r,changed:s,unchanged:o}=this.props,i=n.confirmQuery(a=>{let d=this.confirmed!==void 0&&Math.min(a.replicas,this.confirmed.replicas)>=
     e.minReplicas;return this.confirmed=a,d});return new or({connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,
-    connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=TS();this.sentinels.set(
+    connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=jS();this.sentinels.set(
     e,a);let d=n.hasSentinel&&e===n.nearest;return new or({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,
-    reconnectDelay:()=>this.sentinelReconnectMs??(d?aP:kl)})}localDelay(e){return mP(this.ownProcess,this.goneSince,e)}};function _S(t,e){return t===void 0||e===void 0?
-    t??e:Math.min(t,e)}var hP=250,ga=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
+    reconnectDelay:()=>this.sentinelReconnectMs??(d?bk:Fl)})}localDelay(e){return kk(this.ownProcess,this.goneSince,e)}};function $S(t,e){return t===void 0||e===void 0?
+    t??e:Math.min(t,e)}var Pk=250,va=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
     {...o,record:i,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
-    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:En(n),attached:Gt(n,E(n)),lacksSentinel:r},
-    o=ca(n)&&{awaitsSentinels:!0};return{version:1,...e,...e.phase==="receiving"&&s,...o,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"\
+    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:An(n),attached:Yt(n,R(n)),lacksSentinel:r},
+    o=ua(n)&&{awaitsSentinels:!0};return{version:1,...e,...e.phase==="receiving"&&s,...o,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"\
     Another order is being executed."});return}let r=e.nonce===this.nonce;r&&(this.nonce=this.host.randomId()),this.observed.pending={order:e,receivedAt:this.now(),
     hasCurrentNonce:r},this.replyToFeeder=n,this.changed()}reply(e){let{replyToFeeder:n}=this;this.observed.pending?.order.order==="allow-start"&&!e&&(this.observed.
     startAllowedAt=this.now()),this.observed.pending=void 0,this.replyToFeeder=void 0,n?.({...this.status,refusal:e})}save(e){let{observed:n,host:r}=this;this.openSaves++,
     n.isSaving=!0,n.unusedId=r.randomId(),r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.
     POSITIVE_INFINITY;if(!e)return this.watches.clear(),this.peers.clear(),r;for(let s of hs(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};
     this.watches.set(s,o),!o.isOpen&&(o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.
-    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+hP),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
-    this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var Sa=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
-    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function NS(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function CS(t,{member:e,disk:n,
+    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+Pk),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
+    this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var wa=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
+    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function WS(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function US(t,{member:e,disk:n,
     clockStep:r}){let{plan:s,server:o,sentinels:i,stopRequestedAt:a,isGatewayDown:d,busySince:c}=t,{report:l}=e;if(!l?.hasCaughtUp||!l.term.isWritable||o.state!=="r\
     unning"||a!==void 0||c!==void 0||d||t.now<(r.behindUntil??0))return!1;let u=i.get(s.nearest);if(u?.pendingSince!==void 0||u?.view?.epoch!==l.term.epoch)return!1;
-    let p=j(t,l.term.master,1.2*Rt);return p?.isLeading===!0&&p.server==="running"&&_m(t,n)}var gP=4500,va=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
-    NS(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<gP}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
-    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var SP=100,wa=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
-    new Sa(d,c),this.peers=new ya({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new ga(e.incarnation,()=>this.
+    let p=j(t,l.term.master,1.2*wt);return p?.isLeading===!0&&p.server==="running"&&Wm(t,n)}var Tk=4500,ba=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
+    WS(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<Tk}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
+    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var _k=100,Ra=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
+    new wa(d,c),this.peers=new Sa({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new va(e.incarnation,()=>this.
     observed,d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,
-    restartRequests:this.restartRequests,confirmed:void 0,confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=Pl(
-    i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new va;heartbeats=new ha;agents=new Map;restartRequests=new Map;isDue=!1;pollAt=Number.POSITIVE_INFINITY;wakesAt;changed(){
+    restartRequests:this.restartRequests,confirmed:void 0,confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=Dl(
+    i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new ba;heartbeats=new ga;agents=new Map;restartRequests=new Map;isDue=!1;pollAt=Number.POSITIVE_INFINITY;wakesAt;changed(){
     this.isDue||(this.isDue=!0,this.props.host.defer(()=>this.runOnce()))}unchanged(){this.scheduler.isSteadyState?this.isDue||this.sleep(this.props.host.clock.now()):
     this.changed()}reportReceived(e){let n=this.agents.get(e.ordinal)?.report!==e;this.agents.set(e.ordinal,{report:e,receivedAt:this.props.host.clock.now()});let{plan:r,
     epochRecord:s}=this.observed;r.detectNodeLoss&&e.ordinal===s?.term.master&&this.masterHeartbeatReceived(),n&&!this.canWait(e)&&this.changed()}masterHeartbeatReceived(){
@@ -1847,51 +1853,53 @@ data:
     memory.member.report;return i?.ballot.epoch!==e.epoch||o!=="running"||n.epoch===e.epoch||i.term.epoch===e.epoch?!1:i.choice||r?i.choice!==void 0||r?.master!==i.
     ordinal:!s||s.stream!==void 0&&e.coordinator!==this.observed.agentId}agentDisconnected(e){this.agents.delete(e)&&this.changed()}requestRestart(e,n,r){n&&this.restartRequests.
     set(e,{reason:n,seenAt:r}),(n||this.restartRequests.delete(e))&&this.changed()}reapply(e){let{memory:n}=this;this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:
-    {...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{host:n,decide:r=kS}=this.props,{observed:s,peers:o}=this,
+    {...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{host:n,decide:r=DS}=this.props,{observed:s,peers:o}=this,
     i=n.clock.now();s.now=i,s.realNow=n.clock.realNow();let{wallClockOffset:a=0}=s,d=Math.min(n.observe(s,i),o.tick(i));o.setLocalProcess(s.server),s.confirmed=o.confirmed,
-    s.confirmPendingSince=o.confirmPendingSince,s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<SP;if(e&&
+    s.confirmPendingSince=o.confirmPendingSince,s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<_k;if(e&&
     c&&this.mayRest(i)){this.scheduler.rested(i,d),n.decided(),this.poll(i);return}let l=r(s,this.memory);this.decision=l;let{report:u}=l.memory.member,p=u!==void 0&&
     u!==this.memory.member.report;this.memory=l.memory,p&&(n.publish(u),!this.canWait(u)&&this.memory.member.role.pending===void 0&&this.changed());for(let f of l.log)
     n.log(f);for(let f of l.orders)this.execute(f);n.persist(this.memory.saved,s),n.decided(),this.scheduler.decided(l,i,d),this.heartbeats.expectWithin(l.needs.heartbeat,
-    i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&CS(this.observed,this.memory)}execute(e){
+    i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&US(this.observed,this.memory)}execute(e){
     e.do==="save-incarnation"?this.incarnation?.save(e.record):e.do==="reply-to-feeder"?this.incarnation?.reply(e.refusal):e.do==="save-record"?this.saveRecord(e.record):
     this.props.host.execute(e)}saveRecord(e){let{observed:n}=this;n.isSavingRecord=!0,this.props.host.saveRecord(e,r=>{n.isSavingRecord=!1,n.hasSaveFailed=!r,r&&(n.
     epochRecord=e),this.changed()})}poll(e){let{needs:n}=this.scheduler,r=this.incarnation?.watchPeers(n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.
     min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.pollAt,this.heartbeats.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(
     e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.
-    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var Il=require("node:fs/promises"),ar=require("node:path");var jS=require("node:fs"),ba=require("node:fs/promises"),ir=require("node:path");var LS=require("node:net");var DS={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function FS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
-    let l=Pt(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(Pt(d))??a);return{
-    isFormer:a=>i.has(a),canonical:a=>s.get(Pt(a))??a,like:(a,d)=>a!==void 0&&(0,LS.isIP)(a)===0?o.get(d)??d:d}}function $S(t,e,n,{canonical:r}=DS){let s=(0,ir.join)(t,"sentinel"),{master:o,...i}=Qs(N((0,ir.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:vP(o,
-    N(Bd(t)),n,r),...i,hadData:(0,jS.existsSync)(Le(t,"had-data"))}}function vP(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function WS(t){let e=(0,ir.join)(t,"sentinel");for(let n of await(0,ba.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,ba.rm)((0,ir.join)(e,n),{force:!0})}async function US(t,e,n){await Promise.all([Z((0,ir.join)(t,"sentinel","sentinel\
-    .conf"),e),Z(Bd(t),wP(n))])}function wP(t){return t.map((e,n)=>`${n} ${e}
-    `).join("")}var Ra=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
+    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var jl=require("node:fs/promises"),Xt=require("node:path");var qS=require("node:fs"),Ea=require("node:fs/promises"),ir=require("node:path");var BS=require("node:net");var HS={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1,aliases:{}};function VS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].
+    entries()){let l=kt(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(kt(d))??
+    a);return{aliases:Object.fromEntries([...s].filter(([a,d])=>a!==d)),isFormer:a=>i.has(a),canonical:a=>s.get(kt(a))??a,like:(a,d)=>a!==void 0&&(0,BS.isIP)(a)===0?
+    o.get(d)??d:d}}function GS(t,e,n,{canonical:r}=HS){let s=(0,ir.join)(t,"sentinel"),{master:o,...i}=Uo(N((0,ir.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:Nk(o,
+    N(qd(t)),n,r),...i,hadData:(0,qS.existsSync)(Fe(t,"had-data"))}}function Nk(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function YS(t){let e=(0,ir.join)(t,"sentinel");for(let n of await(0,Ea.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Ea.rm)((0,ir.join)(e,n),{force:!0})}async function KS(t,e,n){await Promise.all([J((0,ir.join)(t,"sentinel","sentinel\
+    .conf"),e),J(qd(t),Ck(n))])}function Ck(t){return t.map((e,n)=>`${n} ${e}
+    `).join("")}var Aa=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
     setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
-    n),l=await(0,Il.readFile)((0,ar.join)(s.configDir,"redis.conf"),"utf8"),u=wo(s.runDir);q(u);let{password:p,userLines:f}=a.auth("server",i,nh(s)),m=$u({template:ey(
-    l,s.engine,Jh(r.version)??""),loadDirectives:[Zm,...c],busyReplyMs:gS(o),bind:th(s),port:s.redisPort,dir:(0,ar.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?os(s):
-    o.me,auth:{password:p,userLines:[...f,Uf(s.passwordsDir)]},login:Y(s,"replication",i.used),tls:d?.config});G((0,ar.join)(s.runDir,"redis.conf"),m),this.serverStarted(
-    {token:r.token,aside:e===!0,substitute:n}),this.redis.order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(e){
-    let n=this.sentinel.runningToken;n!==void 0&&(e&&this.sentinel.order("again",n),this.sentinel.order("kill",n))}async startSentinel({do:e,...n}){let r=this.sentinel.
-    waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,accounts:d,tlsStore:c}=this.context,l=(0,ar.join)(s.dataDir,"sentinel"),u=Wu({template:await(0,Il.readFile)(
-    (0,ar.join)(s.configDir,"sentinel.conf"),"utf8"),bind:Us(s),port:s.sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,me:o.nearest,servers:o.servers,
-    sentinels:o.sentinels,sentinelIds:o.sentinelIds,auth:d.auth("sentinel",a),serverLogin:Y(s,"sentinel",i.used),sentinelLogin:Y(s,"sentinel",a.used),tls:c?.config,
-    ...n});await US(s.dataDir,u,o.servers),Yh(s.runDir),this.sentinel.order("start",r.token)}};var Nl=require("node:path");var BS=require("node:http");var bP=1e3;function HS(t){let e=AbortSignal.timeout(bP);return new Promise(n=>{(0,BS.request)({...t,path:Iu,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
-    error",()=>{}).once("close",n).end()})}function VS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var qS=require("node:net");var RP=["ECONNREFUSED","ECONNRESET"];function GS(t,e,n){let r=(0,qS.connect)({host:t,port:e});r.setTimeout(wr,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
-    n("done")}),r.once("error",({code:s})=>n(RP.includes(s)?"done":"refused"))}var Tl=require("node:fs"),KS=require("node:fs/promises"),XS=require("node:path");var YS=Buffer.alloc(512),EP=["ENOSPC","EDQUOT"],Ea=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await w.open((0,XS.join)(this.dataDir,
-    "disk-probe"),Tl.constants.O_WRONLY|Tl.constants.O_CREAT,432),await this.file.write(YS,0,YS.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,KS.statfs)(this.
-    dataDir),this.file.sync()]);return e*n<wc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,EP.includes(e.code)?"refused":
-    "failed"}}};var _l=require("node:path");async function zS(t){let e=(0,_l.join)(t,"redis","appendonlydir");try{for(let n of await w.readdir(e))n.endsWith(".incr.aof")&&await Ut((0,_l.join)(e,n))}catch(n){
-    if(n.code!=="ENOENT")throw n}}var AP=["CONFIG","SET","appendonly","yes"],Aa=class{constructor(e,n,r,s,o,i,a,d,c,l,u){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
-    o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.guard=u;this.diskProbe=new Ea(e.settings.dataDir),this.markLink=new Ee(en(e,e.settings.
+    n),l=await(0,jl.readFile)((0,Xt.join)(s.configDir,"redis.conf"),"utf8"),u=wo(s.runDir);q(u);let{password:p,userLines:f}=a.serverAuth(yh(s)),m={port:s.redisPort,
+    socket:(0,Xt.join)(s.runDir,Lu)},y=sy(r.version)??"",S=f.map(A=>ay(A,y)),w=$f({template:iy(l,s.engine,y),loadDirectives:[ah,...c],busyReplyMs:AS(o),bind:hd(s),port:s.
+    serverPort,relay:s.gatewayPort===void 0?void 0:m,dir:(0,Xt.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?os(s):o.me,auth:{password:p,userLines:[...S,Qf(s.passwordsDir)]},
+    login:ce("replication",i.used),tls:d?.config});Y((0,Xt.join)(s.runDir,"redis.conf"),w),this.serverStarted({token:r.token,aside:e===!0,substitute:n}),this.redis.
+    order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(e){let n=this.sentinel.runningToken;n!==void 0&&
+    (e&&this.sentinel.order("again",n),this.sentinel.order("kill",n))}async startSentinel({do:e,...n}){let r=this.sentinel.waitingRun;if(!r)return;let{settings:s,plan:o,
+    passwords:i,accounts:a,tlsStore:d}=this.context,c=(0,Xt.join)(s.dataDir,"sentinel"),l=Wf({template:await(0,jl.readFile)((0,Xt.join)(s.configDir,"sentinel.conf"),
+    "utf8"),bind:hd(s),port:s.sentinelPort,redisPort:s.redisPort,socket:(0,Xt.join)(s.runDir,Yu),dir:c,masterName:s.masterName,me:o.nearest,servers:o.servers,sentinels:o.
+    sentinels,sentinelIds:o.sentinelIds,auth:a.sentinelAuth(),serverLogin:ce("sentinel",i.used),sentinelLogin:ce("sentinel",i.used),tls:d?.config,...n});await KS(s.
+    dataDir,l,o.servers),Zh(s.runDir),this.sentinel.order("start",r.token)}};var Ul=require("node:path");var XS=require("node:http");var Lk=1e3;function zS(t){let e=AbortSignal.timeout(Lk);return new Promise(n=>{(0,XS.request)({...t,path:Du,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    error",()=>{}).once("close",n).end()})}function QS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
+    ed"}}var JS=require("node:net");var Dk=["ECONNREFUSED","ECONNRESET"];function ZS(t,e,n){let r=(0,JS.connect)({host:t,port:e});r.setTimeout(Sr,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
+    n("done")}),r.once("error",({code:s})=>n(Dk.includes(s)?"done":"refused"))}var $l=require("node:fs"),tv=require("node:fs/promises"),nv=require("node:path");var ev=Buffer.alloc(512),Fk=["ENOSPC","EDQUOT"],Ma=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await v.open((0,nv.join)(this.dataDir,
+    "disk-probe"),$l.constants.O_WRONLY|$l.constants.O_CREAT,432),await this.file.write(ev,0,ev.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,tv.statfs)(this.
+    dataDir),this.file.sync()]);return e*n<Oc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,Fk.includes(e.code)?"refused":
+    "failed"}}};var Wl=require("node:path");async function rv(t){let e=(0,Wl.join)(t,"redis","appendonlydir");try{for(let n of await v.readdir(e))n.endsWith(".incr.aof")&&await Bt((0,Wl.join)(e,n))}catch(n){
+    if(n.code!=="ENOENT")throw n}}var jk=["CONFIG","SET","appendonly","yes"],xa=class{constructor(e,n,r,s,o,i,a,d,c,l,u){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
+    o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.guard=u;this.diskProbe=new Ma(e.settings.dataDir),this.markLink=new Ae(nn(e,e.settings.
     local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;snapshot;guard;markLink;diskProbe;writeQueue=Promise.resolve();flushing;unwritten=new Set;execute(e){
     this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(e.do,()=>this.engines.startSentinel(
     e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"kill-script":()=>{this.killScript()},"end-sentinel":e=>this.attempt(e.do,()=>this.engines.
     killSentinel(e.reason==="read-only")),"set-fact":({fact:e,holds:n})=>this.enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.
-    do,()=>q((0,Nl.join)(this.context.settings.runDir,"promote"))),"release-hook":e=>{this.enqueueWrite("request-snapshot",()=>this.snapshot.request(e.whyNoSnapshot)),
-    this.enqueueWrite(e.do,async()=>Jt((0,Nl.join)(this.context.settings.runDir,"hand-over.done"),""))},"enable-aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(
-    AP)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),
+    do,()=>q((0,Ul.join)(this.context.settings.runDir,"promote"))),"release-hook":e=>{this.enqueueWrite("request-snapshot",()=>this.snapshot.request(e.whyNoSnapshot)),
+    this.enqueueWrite(e.do,async()=>tn((0,Ul.join)(this.context.settings.runDir,"hand-over.done"),""))},"enable-aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(
+    jk)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),
     "set-feeder":e=>{this.roles.setFeeder(e,()=>this.mayImport(),n=>this.finish(e.number,n))},"read-position":({number:e})=>{this.writeQueue.then(this.readData).then(
     ()=>this.results.set(e,"done"),()=>this.results.set(e,"failed"))},"keep-dump":({file:e,number:n})=>this.enqueueWrite("keep-dump",()=>this.keepDump(e,n)),"drop-c\
     lients":()=>this.sendToLocal(["CLIENT","KILL","TYPE","normal","SKIPME","yes"]),pause:e=>this.pause(e),probe:({machine:e,number:n})=>this.probe(e,n),"probe-disk":({
@@ -1901,260 +1909,251 @@ data:
     sentinels.claimRestart(e),"reconnect-sentinel":()=>this.sentinels.reconnect()};async startServer(e){if(this.unwritten.size>0)throw new Error(`${[...this.unwritten].
     join(", ")} cannot be written, so the server was not started`);await this.engines.startServer(e)}async mayImport(){try{return await this.guard.beforeImport(),!0}catch(e){
     return this.failed("set-feeder",e),!1}}async setFact(e,n){e==="incomplete"&&n&&await this.guard.beforeDiscard(),(e==="incomplete"||e==="outdated")&&this.unwritten.
-    add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){try{await uf(this.context.settings.dataDir,e),this.results.set(n,"done")}catch(r){
-    throw this.results.set(n,"failed"),r}}flushAof(){this.flushing??=zS(this.context.settings.dataDir).catch(e=>this.failed("flush-aof",e)).finally(()=>{this.flushing=
+    add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){try{await yf(this.context.settings.dataDir,e),this.results.set(n,"done")}catch(r){
+    throw this.results.set(n,"failed"),r}}flushAof(){this.flushing??=rv(this.context.settings.dataDir).catch(e=>this.failed("flush-aof",e)).finally(()=>{this.flushing=
     void 0})}async killScript(){let e=this.servers.link(this.context.plan.me);(await Promise.all(["SCRIPT","FUNCTION"].map(r=>e?.request([r,"KILL"])))).some(r=>r?.kind===
-    "reply")&&this.context.log(g("script-killed"))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,VS(s)))}pause({ms:e,drains:n,
-    number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():HS({host:s,port:o}).
+    "reply")&&this.context.log(g("script-killed"))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,QS(s)))}pause({ms:e,drains:n,
+    number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():zS({host:s,port:o}).
     then(i)}finish(e,n){this.expire(this.context.plan.me),this.results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r(
-    e,s.sentinelPort);GS(o,s.sentinelPort,i=>this.results.set(n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo([
-    "CLIENT","LIST","TYPE","normal"]);for(let r of gp(String(n??"")))e?.request(["CLIENT","KILL","ID",r])}async mark(e){await this.markLink.request(["PING"]),(await Promise.
-    all(Hp(e).map(r=>this.markLink.request(r)))).some(r=>r.kind==="error"&&r.message.startsWith("OOM "))&&await this.markLink.request(Vp(e))}enqueueWrite(e,n){this.
+    e,s.sentinelPort);ZS(o,s.sentinelPort,i=>this.results.set(n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo([
+    "CLIENT","LIST","TYPE","normal"]);for(let r of Rp(String(n??"")))e?.request(["CLIENT","KILL","ID",r])}async mark(e){await this.markLink.request(["PING"]),(await Promise.
+    all(Qp(e).map(r=>this.markLink.request(r)))).some(r=>r.kind==="error"&&r.message.startsWith("OOM "))&&await this.markLink.request(Jp(e))}enqueueWrite(e,n){this.
     writeQueue=this.writeQueue.then(n).catch(r=>this.failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(W(`volume: ${e}: ${n.
-    message}`))}};var Ll=require("node:fs"),xa=require("node:path");var QS=require("node:timers/promises"),Cl=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
-    this.delayMs=Math.min(2*n,this.maxMs),await(0,QS.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Ma(t,e){let{delayMs:n,maxDelayMs:r=n,
-    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Cl(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
-    a)throw l;i?.(l,c)}await d.wait(o)}}var Nt=require("node:fs"),Oa=require("node:path");var Ms=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Oa.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
+    message}`))}};var Hl=require("node:fs"),Pa=require("node:path");var sv=require("node:timers/promises"),Bl=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    this.delayMs=Math.min(2*n,this.maxMs),await(0,sv.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Oa(t,e){let{delayMs:n,maxDelayMs:r=n,
+    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Bl(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
+    a)throw l;i?.(l,c)}await d.wait(o)}}var _t=require("node:fs"),ka=require("node:path");var Ms=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,ka.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
-    exec(N(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${yr(`${this.pathPrefix}.waiting`)} ${yr(`${this.pathPrefix}\
-    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=JS(`${this.pathPrefix}.waiting`),this.running=JS(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
-    r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,Nt.openSync)(`${this.pathPrefix}.orders`,Nt.constants.
-    O_RDWR|Nt.constants.O_NONBLOCK);try{(0,Nt.writeSync)(r,`${e} ${n}
-    `)}finally{(0,Nt.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.running?"running":"abse\
-    nt";this.waiting&&(n=this.prepared===this.waiting.token?"waiting":"absent");let r=n==="running"?(0,Oa.basename)(this.running):void 0;n===this.process.state&&r===
-    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function JS(t){let[e,n=""]=(N(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}var MP=5e3,ZS="start",Dl=128,ev=[4,6,7,8,11].map(t=>Dl+t),OP=Dl+9,Pa=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
+    exec(N(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${mr(`${this.pathPrefix}.waiting`)} ${mr(`${this.pathPrefix}\
+    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=ov(`${this.pathPrefix}.waiting`),this.running=ov(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
+    r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,_t.openSync)(`${this.pathPrefix}.orders`,_t.constants.
+    O_RDWR|_t.constants.O_NONBLOCK);try{(0,_t.writeSync)(r,`${e} ${n}
+    `)}finally{(0,_t.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.running?"running":"abse\
+    nt";this.waiting&&(n=this.prepared===this.waiting.token?"waiting":"absent");let r=n==="running"?(0,ka.basename)(this.running):void 0;n===this.process.state&&r===
+    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function ov(t){let[e,n=""]=(N(t)??"").split(`
+    `);return e?{token:e,version:n}:void 0}var $k=5e3,iv="start",Vl=128,av=[4,6,7,8,11].map(t=>Vl+t),Wk=Vl+9,Ia=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
     isServerConnected=s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new qn(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new Ms(d,"redis",a.now(),c=>this.
     prepareServer(c),o),this.sentinel=new Ms(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Vs(d),
-    this.saved=this.stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:_r};needsFullSync=!1;sentinelState;stateFile;saved;startedHere;recorder;poll(e){
+    this.saved=this.stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Cr};needsFullSync=!1;sentinelState;stateFile;saved;startedHere;recorder;poll(e){
     this.redis.poll(e),this.sentinel.poll(e);let{persistent:n,snapshots:r}=this.context.settings;if(this.recorder||this.redis.runningToken===void 0||!n||r)return;let s=new AbortController;
-    this.recorder={stop:s,done:Jp(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,Vt(this.context.
+    this.recorder={stop:s,done:af(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,qt(this.context.
     settings.dataDir)?.id);this.redis.process.since===e&&(this.data=n)}started(e){this.startedHere=e.token,this.write({...this.saved,server:{...e,data:this.data,loaded:!1}})}hasExitedCleanly(e){
     let n=this.redis.lastExit();return n?.token===e&&n.status===0&&this.saved.server?.token===e}get hasStarted(){return this.startedHere!==void 0&&this.startedHere===
     this.redis.runningToken}loadState(){let{memory:e={},server:n,sentinelToken:r}=this.saved,s=n!==void 0&&n.token===this.redis.runningToken,o=r!==void 0&&r===this.
     sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){
     let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.servers.get(n.plan.
     me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
-    !0&&s.token===o;a&&this.waiting.clear(ZS);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
+    !0&&s.token===o;a&&this.waiting.clear(iv);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
     server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
-    message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;q((0,xa.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
-    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...ev,OP].includes(this.redis.lastExit()?.status??
-    0);this.needsFullSync=s&&o||(0,Ll.existsSync)(Le(n.dataDir,"skipped"));let i=this.exitedEarly();if(i!==void 0){q((0,xa.join)(n.runDir,"promote")),q($e(n.runDir));
-    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(ZS,a,"error")}await this.retryUntilSuccess("\
+    message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;q((0,Pa.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
+    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...av,Wk].includes(this.redis.lastExit()?.status??
+    0);this.needsFullSync=s&&o||(0,Hl.existsSync)(Fe(n.dataDir,"skipped"));let i=this.exitedEarly();if(i!==void 0){q((0,Pa.join)(n.runDir,"promote")),q(Ue(n.runDir));
+    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(iv,a,"error")}await this.retryUntilSuccess("\
     server",async()=>{await this.volume.ensureWritable();let a=this.failedToLoad(i);a!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let d=this.saved.
-    blameless?void 0:a,c=d===void 0?this.saved.failure:{status:d},l=Vt(n.dataDir)?.id,{data:u,fingerprint:p}=await this.volume.inspect(e.version,c,l);d!==void 0&&this.
+    blameless?void 0:a,c=d===void 0?this.saved.failure:{status:d},l=qt(n.dataDir)?.id,{data:u,fingerprint:p}=await this.volume.inspect(e.version,c,l);d!==void 0&&this.
     write({...this.saved,failure:{status:d,fingerprint:p}}),u.fault!==void 0&&r(g("data-unreadable",{},u.fault)),this.data=u})}exitedEarly(){let e=this.redis.lastExit(),
-    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Dl||ev.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
-    server?.substitute&&(0,Ll.existsSync)(wo(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,
+    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Vl||av.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
+    server?.substitute&&(0,Hl.existsSync)(wo(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,
     n=e?.data.there?await this.volume.restoreSetAside():void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(g("data-moved-back",{files:n,reason:"\
     server-also-exits-without-them"})));let r={blameless:!0,failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.
-    context.settings;await this.retryUntilSuccess("sentinel",async()=>{await nc((0,xa.join)(e,"sentinel")),await WS(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
-    await Ma(n,{delayMs:MP,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
-    context;return $S(e.dataDir,e.masterName,n.servers,r)}};var tv=require("node:path");var ka=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
-    seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<rc||n?.isPreparing||n?.isLeading)return;q((0,tv.join)(
+    context.settings;await this.retryUntilSuccess("sentinel",async()=>{await oc((0,Pa.join)(e,"sentinel")),await YS(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
+    await Oa(n,{delayMs:$k,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
+    context;return GS(e.dataDir,e.masterName,n.servers,r)}};var dv=require("node:path");var Ta=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
+    seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<ic||n?.isPreparing||n?.isLeading)return;q((0,dv.join)(
     this.runDir,"promote")),e.promoteOrdered=!1,this.seen=void 0;let i=s===void 0?"No election was possible.":`Server ${s} has returned.`;this.log(g("order-refused",
-    {order:"promote"},i))}};var Ia=class{constructor(e,n,r,s){this.context=e;this.host=n;let{settings:o,plan:i,clock:a,log:d}=e;this.transport=new lo(e);let{servers:c,sentinels:l}=this.transport;
-    this.facts=new gi(o.dataDir),this.lifecycle=new Pa(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:u,sentinel:p}=this.lifecycle;this.lifecycle.
-    poll(a.now());let f=this.lifecycle.loadState(),{data:m,sentinelState:y}=this.lifecycle;this.recordFile=new mi(o.dataDir);let S={agentId:(0,nv.randomBytes)(8).toString(
-    "hex"),epochRecord:this.recordFile.read(),server:u.process,sentinel:p.process,data:m,sentinelState:y,promoteOrdered:!1},b=new Jo(e,ee=>this.executor.enqueueWrite(
-    "save-incarnation",ee));this.driver=new wa({host:n,plan:i,transport:this.transport,observed:S,savedMemory:f,incarnation:b});let{peers:A,results:v}=this.driver,R=new ii(
-    e,l,A.sentinels,S.agentId);this.roles=new $o(e,()=>wp(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let P=new Ra(e,u,p,ee=>this.guard.aroundStart(
-    ee,()=>this.prepareData(ee)),ee=>this.lifecycle.started(ee));this.restartSnapshot=new Bo(e,c,this.lifecycle),this.promotionRequest=new ka(o.runDir,d),this.overrideRequest=
-    new Fo(o,d,()=>this.dropStagedFiles());let X={...e,transport:this.transport,observed:this.driver.observed};this.receivedRecorder=new Zo(X);let k=new io(e,c);this.
-    guard=new pi({dataDir:o.dataDir,snapshots:o.snapshots,server:k,observed:()=>this.driver.observed,log:d,isChosen:()=>this.driver.memory.member.report?.isPreparing===
-    !0}),this.executor=new Aa(e,c,R,P,this.facts,v,this.roles,()=>this.lifecycle.readData(),ee=>A.expireServer(ee),{request:ee=>this.prepareStop(k,ee)},this.guard),
-    this.tasks=new ma(X,{driver:this.driver,lifecycle:this.lifecycle,executor:this.executor,sentinelOrders:R,log:ee=>n.log(ee)})}context;host;promotionRequest;overrideRequest;driver;transport;lifecycle;executor;restartSnapshot;roles;guard;receivedRecorder;recordFile;peerNetwork;tasks;facts;async prepareData(e){
-    let{dataDir:n}=this.context.settings,{volume:r,data:s,needsFullSync:o}=this.lifecycle,{report:i}=this.driver.memory.member;if(Et(this.driver.observed)&&i?.isPreparing&&
-    i.choice?.isForced&&Vr(n)){let d=await Of(n,s,i.ballot.epoch);d&&this.host.log(g("files-kept",{folder:d}))}let a=await r.prepareStart(s,e,o);return o&&await this.
-    facts.write("skipped",!1),a}async prepareStop(e,n){if(!this.context.settings.persistent)return;let r=await e.info().catch(()=>{}),s=r!==void 0&&Dm(this.driver.memory.
-    rejections,r);s&&await this.facts.write("skipped",!0),await this.restartSnapshot.request(s?ac:n),r&&await this.guard.refresh()}dropStagedFiles(){let{runDir:e,dataDir:n}=this.
-    context.settings;this.executor.enqueueWrite("drop-staged-files",async()=>{(0,rv.existsSync)($e(e))||await Lo(n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,
-    endpointOf:s,tlsStore:o}=this.context,i=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new Vo({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,
+    {order:"promote"},i))}};var _a=class{constructor(e,n,r,s){this.context=e;this.host=n;let{settings:o,plan:i,clock:a,log:d}=e;this.transport=new lo(e);let{servers:c,sentinels:l}=this.transport;
+    this.facts=new vi(o.dataDir),this.lifecycle=new Ia(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:u,sentinel:p}=this.lifecycle;this.lifecycle.
+    poll(a.now());let f=this.lifecycle.loadState(),{data:m,sentinelState:y}=this.lifecycle;this.recordFile=new yi(o.dataDir);let S={agentId:(0,cv.randomBytes)(8).toString(
+    "hex"),epochRecord:this.recordFile.read(),server:u.process,sentinel:p.process,data:m,sentinelState:y,promoteOrdered:!1},w=new ni(e,re=>this.executor.enqueueWrite(
+    "save-incarnation",re));this.driver=new Ra({host:n,plan:i,transport:this.transport,observed:S,savedMemory:f,incarnation:w});let{peers:A,results:b}=this.driver,E=new di(
+    e,l,A.sentinels,S.agentId);this.roles=new Ho(e,()=>Mp(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let _=new Aa(e,u,p,re=>this.guard.aroundStart(
+    re,()=>this.prepareData(re)),re=>this.lifecycle.started(re));this.restartSnapshot=new Go(e,c,this.lifecycle),this.promotionRequest=new Ta(o.runDir,d),this.overrideRequest=
+    new $o(o,d,()=>this.dropStagedFiles());let G={...e,transport:this.transport,observed:this.driver.observed};this.receivedRecorder=new ri(G);let k=new io(e,c);this.
+    guard=new mi({dataDir:o.dataDir,snapshots:o.snapshots,server:k,observed:()=>this.driver.observed,log:d,isChosen:()=>this.driver.memory.member.report?.isPreparing===
+    !0}),this.executor=new xa(e,c,E,_,this.facts,b,this.roles,()=>this.lifecycle.readData(),re=>A.expireServer(re),{request:re=>this.prepareStop(k,re)},this.guard),
+    this.tasks=new ya(G,{driver:this.driver,lifecycle:this.lifecycle,executor:this.executor,sentinelOrders:E,log:re=>n.log(re)})}context;host;promotionRequest;overrideRequest;driver;transport;lifecycle;executor;restartSnapshot;roles;guard;receivedRecorder;recordFile;peerNetwork;tasks;facts;async prepareData(e){
+    let{dataDir:n}=this.context.settings,{volume:r,data:s,needsFullSync:o}=this.lifecycle,{report:i}=this.driver.memory.member;if(bt(this.driver.observed)&&i?.isPreparing&&
+    i.choice?.isForced&&Hr(n)){let d=await Tf(n,s,i.ballot.epoch);d&&this.host.log(g("files-kept",{folder:d}))}let a=await r.prepareStart(s,e,o);return o&&await this.
+    facts.write("skipped",!1),a}async prepareStop(e,n){if(!this.context.settings.persistent)return;let r=await e.info().catch(()=>{}),s=r!==void 0&&Vm(this.driver.memory.
+    rejections,r);s&&await this.facts.write("skipped",!0),await this.restartSnapshot.request(s?hc:n),r&&await this.guard.refresh()}dropStagedFiles(){let{runDir:e,dataDir:n}=this.
+    context.settings;this.executor.enqueueWrite("drop-staged-files",async()=>{(0,lv.existsSync)(Ue(e))||await Fo(n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,
+    endpointOf:s,tlsStore:o}=this.context,i=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new Ko({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,
     tls:o&&{context:()=>o.secureContext,optionsFor:a=>s(i[a],e.peerPort).tls,acceptsPlaintext:e.tls?.transition!==void 0},hosts:i.map(a=>s(a,e.peerPort).host),detectsNodeLoss:n.
-    detectNodeLoss,passwords:()=>[r.used??"",...r.accepted===void 0?[]:[r.accepted]],onReport:a=>this.driver.reportReceived(a),onClosed:a=>this.driver.agentDisconnected(
-    a)})}};var xP=["failover-completed","promotion-announced"],Ta=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
-    name:e,fields:n}){xP.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
+    detectNodeLoss,passwords:()=>[r.used,...r.accepted===void 0?[]:[r.accepted]],onReport:a=>this.driver.reportReceived(a),onClosed:a=>this.driver.agentDisconnected(
+    a)})}};var Uk=["failover-completed","promotion-announced"],Na=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    name:e,fields:n}){Uk.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
-    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var PP=1e4,kP=100,_a=class{constructor(e,n,r){this.context=e;this.whenDecided=r;this.clock=e.clock,this.parts=new Ia(e,this,n,()=>this.filesChanged()),this.driver=
-    this.parts.driver,this.tasks=this.parts.tasks}context;whenDecided;clock;counters=new Ta;tasks;decidedAt=-1/0;electedWith;parts;driver;gateway;rolePasswords;fileCheck=new J(
-    PP);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
+    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Bk=1e4,Hk=100,Ca=class{constructor(e,n,r){this.context=e;this.whenDecided=r;this.clock=e.clock,this.parts=new _a(e,this,n,()=>this.filesChanged()),this.driver=
+    this.parts.driver,this.tasks=this.parts.tasks}context;whenDecided;clock;counters=new Na;tasks;decidedAt=-1/0;electedWith;parts;driver;gateway;rolePasswords;fileCheck=new Q(
+    Bk);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="ru\
-    nning":lu(this.observed,this.parts.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}async start(){let{hasServer:e,bind:n,
+    nning":hu(this.observed,this.parts.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}async start(){let{hasServer:e,bind:n,
     local:r,gatewayPort:s}=this.context.settings;s!==void 0&&(this.gateway=new qs(this.context,{host:r,port:s})),this.observed.epochRecord&&this.parts.executor.enqueueWrite(
     "open-record",()=>this.parts.recordFile.prepare()),this.parts.dropStagedFiles(),this.parts.peerNetwork.start(),this.watchFiles(),this.driver.runOnce(),e&&await this.
-    parts.peerNetwork.listen(Dt(n))}stop(){return this.parts.restartSnapshot.finish().catch(({message:e})=>this.log(g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,
-    log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new J(kP)};try{(0,Os.watch)(e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(ud)||
+    parts.peerNetwork.listen(Lt(n))}stop(){return this.parts.restartSnapshot.finish().catch(({message:e})=>this.log(g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,
+    log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new Q(Hk)};try{(0,xs.watch)(e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(Sd)||
     this.filesChanged()}).on("error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){this.driver.changed()}defer(e){setImmediate(
     e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(n)&&this.pollFiles(e,n),this.parts.promotionRequest.
     review(e,this.memory.member.report),e.override=this.parts.overrideRequest.review(e,this.memory.member.report);let r=Math.min(this.fileCheck.due,this.parts.peerNetwork.
     tick(n),this.tasks.tick(n)),s=`${this.context.passwords.used} ${this.context.passwords.accepted}`,o=this.memory.member.role.role?.kind,i=o==="leader"||o==="foll\
-    ower"&&!e.plan.strict;s!==this.rolePasswords&&i&&this.driver.reapply("role"),this.rolePasswords=s,o==="follower"&&!E(e)?.linkUp&&this.parts.roles.isLoginOutdated&&
+    ower"&&!e.plan.strict;s!==this.rolePasswords&&i&&this.driver.reapply("role"),this.rolePasswords=s,o==="follower"&&!R(e)?.linkUp&&this.parts.roles.isLoginOutdated&&
     this.driver.reapply("role"),e.wallClockOffset=this.clock.wallClockOffset()??e.wallClockOffset,e.sentinelCpu=this.parts.transport.sentinels.cpu,e.data=this.parts.
     lifecycle.data,e.sentinelState=this.parts.lifecycle.sentinelState;let a=this.gateway?.downAt??1/0;return e.isGatewayDown=n>=a,e.isGatewayDown?r:Math.min(r,a)}execute(e){
     this.parts.executor.execute(e)}saveRecord(e,n){this.parts.executor.enqueueWrite("save-record",async()=>{try{await this.parts.guard.beforeRecord(e),await this.parts.
     recordFile.write(e)}catch(i){throw setTimeout(()=>n(!1),1e3),i}let{epoch:r,master:s,forcedIn:o}=e.term;s===this.context.plan.ordinal&&r!==this.observed.epochRecord?.
-    term.epoch&&(this.electedWith={epoch:r,forcedIn:o,keys:E(this.observed)?.keys,stream:e.joinedWith?.position.stream}),n(!0)})}publish(e){this.parts.peerNetwork.publish(
+    term.epoch&&(this.electedWith={epoch:r,forcedIn:o,keys:R(this.observed)?.keys,stream:e.joinedWith?.position.stream}),n(!0)})}publish(e){this.parts.peerNetwork.publish(
     {...e,admitsLineage:!0})}persist(e,n){this.parts.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e),e.name==="order-accepted"&&e.fields.
     order==="replace"&&this.parts.guard.allowReplacement()}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.servers.get(e.plan.me);
-    this.counters.silence(n?.pendingSince,e.now),this.counters.role(I(n,e.now-fe)?.role)}this.parts.guard.review(),this.memory.member.report&&this.parts.receivedRecorder.
-    update(this.memory.member.report),this.whenDecided()}pollFiles(e,n){let{runDir:r}=this.context.settings;this.parts.lifecycle.poll(n);let s=(0,Os.existsSync)((0,Fl.join)(
-    r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=xu(r,e.realNow)??e.switchover,e.promoteOrdered=(0,Os.existsSync)((0,Fl.join)(
-    r,"promote")),this.parts.overrideRequest.poll()}};var sv=require("node:events"),ov=require("node:net");var jl=["redis","sentinel","master","replica"],Na={reason:"the topology is receiving data",certain:!0};function iv(t){let e=t("master");return e?t("replica")?e===Na?"receiving":e.certain?"none":"unsure":"replica":"master"}var IP=5e3,TP=2e3,_P=1024,NP=/^\n{1,64}$/,
-    Ca=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,ov.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=TP,await(0,sv.once)(r.listen({port:e,host:Dt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),IP).unref(),
+    this.counters.silence(n?.pendingSince,e.now),this.counters.role(P(n,e.now-me)?.role)}this.parts.guard.review(),this.memory.member.report&&this.parts.receivedRecorder.
+    update(this.memory.member.report),this.whenDecided()}pollFiles(e,n){let{runDir:r}=this.context.settings;this.parts.lifecycle.poll(n);let s=(0,xs.existsSync)((0,ql.join)(
+    r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=_u(r,e.realNow)??e.switchover,e.promoteOrdered=(0,xs.existsSync)((0,ql.join)(
+    r,"promote")),this.parts.overrideRequest.poll()}};var uv=require("node:events"),pv=require("node:net");var Gl=["redis","sentinel","master","replica"],La={reason:"the topology is receiving data",certain:!0};function fv(t){let e=t("master");return e?t("replica")?e===La?"receiving":e.certain?"none":"unsure":"replica":"master"}var Vk=5e3,qk=2e3,Gk=1024,Yk=/^\n{1,64}$/,
+    Da=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,pv.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
+    s=>this.accept(s));r.maxConnections=qk,await(0,uv.once)(r.listen({port:e,host:Lt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),Vk).unref(),
     this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.listeners)e.destroy()}send(){
-    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>_P?e.destroy():e.write(`${this.lastSent}
-    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>NP.test(n.toString("latin1"))||e.destroy()),this.listeners.
+    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>Gk?e.destroy():e.write(`${this.lastSent}
+    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>Yk.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var hv=require("node:crypto"),Da=require("node:fs"),Ps=require("node:path");var av=require("node:crypto"),dv=require("node:net"),cv=require("node:path");var $l=require("node:path");var dr=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,$l.join)(e,"user-passwords"),this.stored=CP(N(this.path))}dir;users;path;stored;hashesOf(e){
-    return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=Ge((0,$l.join)(this.dir,r));if(s===void 0)return{
-    user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=st(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,
-    changed:!0})});return n.some(({changed:r})=>r)&&(G(this.path,JSON.stringify(e)),this.stored=e),n}};function CP(t){try{return JSON.parse(t??"{}")}catch{return{}}}async function lv(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=xs(t),d=(p,...f)=>Ye({...p,tls:a},f,2500,Ke),c=async(p,f)=>Wl(p,f,await d(
-    {host:p,port:f},"PING")),l=async p=>{let f={host:p,port:i,...Y(t,"agent",DP(t))},m=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),y=m.kind==="reply"?$n(m.reply):
-    void 0;return y?{...Wl(p,i,await d(y,"PING")),master:od(y)}:Wl(p,i,m)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,s)),...t.gatewayPort===
-    void 0?[]:n.map(p=>c(p,bm)),...r.map(l),...e.map(p=>p.split(":")).map(([p,f])=>c(`${p}${u}`,Number(f)))])}async function uv(t){let e=xs(t),n=s=>Ye({host:s,port:t.
-    sentinelPort,tls:e},["PING"],2500,Ke);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="denied").length}function Wl(t,e,n){let r=(0,dv.isIP)(
-    t)===0?t.replace(/\..*/,""):t,s=n.kind==="busy"&&n.message.startsWith("MASTERDOWN"),o=n.kind==="reply"||n.kind==="denied"||s;return{service:r,port:e,problem:o?void 0:
-    Ie(n)}}function DP({passwordsDir:t,sentinelPassword:e}){if(e!=="none")return rt.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function xs(t){if(!t.
-    tls||!kt(t))return;let{value:e,fault:n}=tr(t.tls.dir,Zn(t,t.tls));if(!e)throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}
-    async function pv(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
-    ""?[]:ot(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,cv.join)(o,u))].map(u=>{let{value:p,fault:f}=Ge(u);if(p===void 0)throw new Error(`A new pod co\
-    uld not use ${u}: ${f}.`);return p}),c=["passwords","sentinel-passwords"].map(u=>rt.load(s,{},u)),l=new dr(s,o,i);return{acceptedFor:await FP(t,i,e),isCurrent:d.
-    includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(u=>l.hashesOf(u).length>1)}}async function FP(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
-    redisPort:i,sentinelPort:a}=t,d=xs(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,m)=>{let y=await Ye({host:r,port:l,tls:d},[Xs,f,m],2500,Ke);
-    if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${Ie(
-    y)}.`)},p=l===a&&await u("default",(0,av.randomUUID)());for(let f of p?e:["default",...e])await u(f,n)&&c.add(f);t.users&&await u("agent",St(n,"agent"))&&c.add(
-    "agent")}return[...c]}function La({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function fv(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=wi(t,n),s=e.resolver(
-    os(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=kt(t)?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===
-    c?o.redis:o.sentinel).plain}}var mv="cli-password.",jP=6e4;function yv(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
-    redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??(t.users?.default==="closed"?"diagnos\
-    tics":"default"),s=$P(t,e,r);for(let{path:a,modifiedAt:d}of gv(t.runDir,new RegExp(`^${mv}`)))Date.now()-d>jP&&q(a);let o=(0,Ps.join)(t.runDir,`${mv}${(0,hv.randomUUID)()}`);
-    Jt(o,`${s??""}
-    `);let i=[...WP(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function $P(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:ot(t);
-    if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=Ge((0,Ps.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
-    let i=r?.default!=="closed";if(n==="default"&&i)return Bl(t,e);let a=r&&Zt.find(c=>c===n);if(a)return St(Bl(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["d\
-    iagnostics"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function Fa(t,e,n){let r=e==="redis"?t.redisPort:t.sentinelPort,s=Y(
-    t,n,Bl(t,e));return{host:t.local,port:r,tls:xs(t),...s}}function Bl({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r==="sentinel"?e:"same",o=typeof s==
-    "object"?s.file:t;if(s==="none"||o===void 0)return;let i=rt.load(n,Ge(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error("The topology's Secr\
-    et has no valid password. Run status to see why.");return i.used}function WP(t,e){let n=La(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),s=["-h",t.local,
-    "-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=gv(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error("The pod has \
-    no valid certificate yet. Run status to see why.");let i=a=>(0,Ps.join)(o.path,re[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--key",i("key")]}
-    function gv(t,e){return(0,Da.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,Ps.join)(t,n)).map(n=>({path:n,modifiedAt:(0,Da.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??
-    0}))}var ja=require("node:os"),Gl=require("node:timers/promises");var Sv=8e3,UP=128,BP=5,Ev=/^(agent|sentinel|gateway)-|^diagnose$/;async function Av(t,e){(0,ja.setPriority)(ja.constants.priority.PRIORITY_LOW);let n=["default",
-    Fu,...t.usersDir===void 0?[]:ot(t)],r=async i=>{let[a,d]=await Promise.all([HP(i),bv(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:KP(
-    i,new Map(Object.entries(a.after)),e).then(c=>({server:a,denials:d,scan:c}),({message:c})=>({server:a,denials:d,problem:c}))},[s,o]=await Promise.all([t.hasServer?
-    vv(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?vv(t,"sentinel",i=>bv(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
-    denials:[...s.denials,...o]}}async function vv(t,e,n){let r={...Fa(t,e,"diagnostics"),connectTimeoutMs:Sv},s=jt.open(r,{limits:Ke,setup:[["CLIENT","SETNAME","di\
-    agnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,Sv);if(i.kind!=="reply")throw new Error(Ie(i));return i.reply})}finally{s.close()}}async function HP(t){
-    let e=await wv(t);await(0,Gl.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([wv(t),t("SLOWLOG","GET",String(UP)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=oe(
-    n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!Ev.test(l)&&!c.endsWith(`:${n.get("master_port")}`),d=$t(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{
-    before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await qP(t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:ao(d).
-    slice(0,BP),readers:ql(d.map(yp).filter(({bytes:c})=>c>0))}}async function wv(t){let e=z(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
-    startsWith("errorstat_")||VP.test(n)))}var VP=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
-    async function qP(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
-    l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),S=m!==void 0&&typeof y=="number"?{name:Hl(m),bytes:y}:
-    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:Id(u)}});return Promise.all(i)}async function bv(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
-    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=$t(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Zt.some(d=>d===i);return!o||a||s(
-    "object")===Xs||Ev.test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),
-    ageSeconds:Number(s("age-seconds"))}})}var GP=200,Mv=5,YP=1e3,Rv=120;async function KP(t,e,n){let r=[...Ys(e)].map(([a,d])=>({db:a,keys:d})),s=new Vl,o=performance.
+    `)}};var bv=require("node:crypto"),ja=require("node:fs"),$a=require("node:path");var hv=require("node:net");var mv=require("node:path");var ar=class{constructor(e,n){this.users=n;this.path=(0,mv.join)(e,"user-passwords"),this.stored=Kk(N(this.path))}users;path;stored;find(e,n){return this.users.
+    find(r=>r.name===n&&r.parts.includes(e))}hashesOf(e){return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=_e(
+    r.file);if(s===void 0)return{user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r.id),d=st(s);return d===a?{user:r,changed:!1}:(e[r.
+    id]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(({changed:r})=>r)&&(Y(this.path,JSON.stringify(e)),this.stored=e),n}};function Kk(t){try{return JSON.
+    parse(t??"{}")}catch{return{}}}async function yv(t,e){let{servers:n,sentinels:r,serverPort:s,masterName:o}=t,i=26379,a=Os(t),d=Dt.load(t.passwordsDir,{}),c=d&&ce("agent",d.used),l=(m,...y)=>Ye(
+    {...m,tls:a},y,2500,Ke),u=async(m,y)=>Yl(m,y,await l({host:m,port:y},"PING")),p=async m=>{let y={host:m,port:i,...c},S=await l(y,"SENTINEL","GET-MASTER-ADDR-BY-\
+    NAME",o),w=S.kind==="reply"?jn(S.reply):void 0;return w?{...Yl(m,i,await l(w,"PING")),master:ud(w)}:Yl(m,i,S)},f=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all(
+    [...n.map(m=>u(m,s)),...t.gatewayPort===void 0?[]:n.map(m=>u(m,$s)),...r.map(p),...e.map(m=>m.split(":")).map(([m,y])=>u(`${m}${f}`,Number(y)))])}async function gv(t){
+    let e=Os(t),n=s=>Ye({host:s,port:t.sentinelPort,tls:e},["PING"],2500,Ke);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="deni\
+    ed").length}function Yl(t,e,n){let r=(0,hv.isIP)(t)===0?t.replace(/\..*/,""):t,s=n.kind==="busy"&&n.message.startsWith("MASTERDOWN"),o=n.kind==="reply"||n.kind===
+    "denied"||s;return{service:r,port:e,problem:o?void 0:Ne(n)}}function Os(t){if(!t.tls||!Ze(t))return;let{value:e,fault:n}=tr(t.tls.dir,Zn(t,t.tls));if(!e)throw new Error(
+    `tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}async function Sv(t,e){let{internalPasswordFile:n,passwordsDir:r}=t,s=Ft(t),i=[n,...s.
+    map(({file:c})=>c)].map(c=>{let{value:l,fault:u}=_e(c);if(l===void 0)throw new Error(`A new pod could not use ${c}: ${u}.`);return l}),a=Dt.load(r,{}),d=new ar(
+    r,s);return{acceptedFor:await zk(t,s,e),isCurrent:i.includes(e)||a?.used===e,isRotating:a?.accepted!==void 0||s.some(({id:c})=>d.hashesOf(c).length>1)}}async function zk(t,e,n){
+    let{local:r,hasServer:s,hasSentinel:o,serverPort:i,sentinelPort:a}=t,d=Os(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,m)=>{let y=await Ye(
+    {host:r,port:l,tls:d},[zs,f,m],2500,Ke);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login\
+     on port ${l} could not be tested: ${Ne(y)}.`)},p=l===a?"sentinel":"server";for(let{name:f,parts:m}of e)m.includes(p)&&await u(f,n)&&c.add(f);await u("agent",de(
+    n,"agent"))&&c.add("agent")}return[...c]}function Fa({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function vv(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=bi(t,n),s=e.resolver(
+    os(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Ze(t)?s:i,{local:d,serverPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===
+    c?o.redis:o.sentinel).plain}}var wv="cli-password.",Qk=6e4;function Rv(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??Rd,s=Jk(t,e,r);for(let{path:a,modifiedAt:d}of Ev(
+    t.runDir,new RegExp(`^${wv}`)))Date.now()-d>Qk&&q(a);let o=(0,$a.join)(t.runDir,`${wv}${(0,bv.randomUUID)()}`);tn(o,`${s??""}
+    `);let i=[...Zk(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function Jk(t,e,n){let r=e==="redis"?"server":"sentinel",s=tp(t,r);
+    if(!s.includes(n))throw new Error(`User '${n}' cannot log in. Use one of: ${s.join(", ")}.`);if(yr(n))return de(Md(t),n);let o=Ft(t).find(({name:d,parts:c})=>d===
+    n&&c.includes(r));if(!o)return;let{value:i,fault:a}=_e(o.file);if(i===void 0)throw new Error(`The password of user '${n}' is not available: ${a}.`);return i}function Wa(t,e,n){
+    let r=e==="redis"?t.serverPort:t.sentinelPort,s=ce(n,Md(t));return{host:t.local,port:r,tls:Os(t),...s}}function Zk(t,e){let n=e==="redis"&&t.gatewayPort!==void 0,
+    r=Fa(t,e)?.plain??(e==="redis"?t.serverPort:t.sentinelPort),s=["-h",t.local,"-p",String(n?$s:r)];if(!t.tls||t.tls.transition)return s;let[o]=Ev(t.runDir,/^tls\.[0-9a-f]+$/).
+    sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error("The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,$a.join)(o.path,ne[a]);
+    return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--key",i("key")]}function Ev(t,e){return(0,ja.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,$a.join)(
+    t,n)).map(n=>({path:n,modifiedAt:(0,ja.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??0}))}var Ua=require("node:os"),Jl=require("node:timers/promises");var Av=8e3,eP=128,tP=5,Pv=/^(agent|sentinel|gateway)-|^diagnose$/;async function Iv(t,e){(0,Ua.setPriority)(Ua.constants.priority.PRIORITY_LOW);let n=["default",
+    Hu,...Ft(t).map(({name:i})=>i)],r=async i=>{let[a,d]=await Promise.all([nP(i),Ov(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:aP(i,
+    new Map(Object.entries(a.after)),e).then(c=>({server:a,denials:d,scan:c}),({message:c})=>({server:a,denials:d,problem:c}))},[s,o]=await Promise.all([t.hasServer?
+    Mv(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?Mv(t,"sentinel",i=>Ov(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
+    denials:[...s.denials,...o]}}async function Mv(t,e,n){let r={...Wa(t,e,"diagnostics"),connectTimeoutMs:Av},s=$t.open(r,{limits:Ke,setup:[["CLIENT","SETNAME","di\
+    agnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,Av);if(i.kind!=="reply")throw new Error(Ne(i));return i.reply})}finally{s.close()}}async function nP(t){
+    let e=await xv(t);await(0,Jl.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([xv(t),t("SLOWLOG","GET",String(eP)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=se(
+    n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!Pv.test(l)&&!c.endsWith(`:${n.get("master_port")}`),d=Wt(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{
+    before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await sP(t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:ao(d).
+    slice(0,tP),readers:Ql(d.map(bp).filter(({bytes:c})=>c>0))}}async function xv(t){let e=X(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
+    startsWith("errorstat_")||rP.test(n)))}var rP=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
+    async function sP(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
+    l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),S=m!==void 0&&typeof y=="number"?{name:Xl(m),bytes:y}:
+    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:Nd(u)}});return Promise.all(i)}async function Ov(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
+    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=Wt(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Ks.some(d=>d===i);return!o||a||s(
+    "object")===zs||Pv.test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),
+    ageSeconds:Number(s("age-seconds"))}})}var oP=200,Tv=5,iP=1e3,kv=120;async function aP(t,e,n){let r=[...Ys(e)].map(([a,d])=>({db:a,keys:d})),s=new zl,o=performance.
     now()+n,i=!0;for(let[a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));
-    let l="0";do{let u=performance.now(),[p,f]=await t("SCAN",l,"COUNT",String(GP)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())
-    s.add(d,S,m[y]);l=p,await(0,Gl.setTimeout)(performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:md(e),isComplete:i}}function Hl(t){
-    return t.length>Rv?`${t.slice(0,Rv)}\u2026`:t}function XP(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Vl=class{largest=[];patterns=new Map;add(e,n,r){
-    if(typeof r!="number")return;let s=XP(n),o=this.patterns.size<YP||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(
-    o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[Mv-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Hl(n));this.largest=ql([...d,{db:e,name:Hl(
+    let l="0";do{let u=performance.now(),[p,f]=await t("SCAN",l,"COUNT",String(oP)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())
+    s.add(d,S,m[y]);l=p,await(0,Jl.setTimeout)(performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:bd(e),isComplete:i}}function Xl(t){
+    return t.length>kv?`${t.slice(0,kv)}\u2026`:t}function dP(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var zl=class{largest=[];patterns=new Map;add(e,n,r){
+    if(typeof r!="number")return;let s=dP(n),o=this.patterns.size<iP||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(
+    o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[Tv-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Xl(n));this.largest=Ql([...d,{db:e,name:Xl(
     n),bytes:r}])}get result(){let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,
-    patterns:ql(e)}}};function ql(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,Mv)}var pw=require("node:path");var Ct=require("node:path");var $a="temp-count.aof",Ov="appendonly.aof.2.incr.aof",zP=`redis.log(redis.LOG_WARNING, '${Wm} ' .. redis.call('INFO', 'keyspace'))`,QP=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
-    async function Pv({dataDir:t,runDir:e},n,r){let s=(0,Ct.join)(t,"redis"),o=[...n.match(QP)??[],`port 0
-    unixsocket "${(0,Ct.join)(e,"count.sock")}"`,`dir "${s}"
+    patterns:Ql(e)}}};function Ql(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,Tv)}var ww=require("node:path");var Nt=require("node:path");var Ba="temp-count.aof",_v="appendonly.aof.2.incr.aof",cP=`redis.log(redis.LOG_WARNING, '${Km} ' .. redis.call('INFO', 'keyspace'))`,lP=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
+    async function Cv({dataDir:t,runDir:e},n,r){let s=(0,Nt.join)(t,"redis"),o=[...n.match(lP)??[],`port 0
+    unixsocket "${(0,Nt.join)(e,"count.sock")}"`,`dir "${s}"
     save ""
     appendonly yes
-    appenddirname ${$a}
-    `];return await Wt((0,Ct.join)(s,$a),async i=>{await r.write(i);let a=[mn,Ov];await Z((0,Ct.join)(i,Ov),xv("EVAL",zP,"0")+xv("SHUTDOWN","NOSAVE","NOW","FORCE")),
-    await Z((0,Ct.join)(i,Se),Fn({base:fn,increments:a})),await Z((0,Ct.join)(i,"redis.conf"),o.join(`
-    `))}),(0,Ct.join)(s,$a,"redis.conf")}function kv(t){return w.rm((0,Ct.join)(t,"redis",$a),{recursive:!0,force:!0})}function xv(...t){return`*${t.length}\r
+    appenddirname ${Ba}
+    `];return await Ut((0,Nt.join)(s,Ba),async i=>{await r.write(i);let a=[yn,_v];await J((0,Nt.join)(i,_v),Nv("EVAL",cP,"0")+Nv("SHUTDOWN","NOSAVE","NOW","FORCE")),
+    await J((0,Nt.join)(i,ve),Dn({base:hn,increments:a})),await J((0,Nt.join)(i,"redis.conf"),o.join(`
+    `))}),(0,Nt.join)(s,Ba,"redis.conf")}function Lv(t){return v.rm((0,Nt.join)(t,"redis",Ba),{recursive:!0,force:!0})}function Nv(...t){return`*${t.length}\r
     ${t.map(e=>`$${e.length}\r
     ${e}\r
-    `).join("")}`}var Ua=require("node:fs/promises"),Ba=require("node:path"),Vv=require("node:timers/promises");var JP=3e3;async function cr({local:t,agentPort:e}){return cm({host:t,port:e,path:"/status?refresh",timeout:JP})}var An=require("node:path");var Wa=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(De+Fr)),this.checksum=
-    _v([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Fr).toString("latin1")),n=e?this.last.subarray(
-    0,-Fr):this.last;if(n.at(-De-1)!==se.end&&!e)throw new V("the dump is truncated");ZP(n.subarray(-De),_v([n.subarray(0,-De)],this.checksum))}};function ZP(t,e){if(!t.
-    every(r=>r===0)&&!t.equals(e))throw new V("the dump is damaged: its checksum does not match")}var ek=0x95ac9329ac4bc9b5n,ks=8,lr=new Int32Array(ks*256),ur=new Int32Array(
-    ks*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^ek:e>>1n;lr[t]=Number(e>>32n),ur[t]=Number(e&0xffffffffn)}for(let t=256;t<ks*256;t++){
-    let[e,n]=[lr[t-256],ur[t-256]];lr[t]=e>>>8^lr[n&255],ur[t]=(n>>>8|e<<24)^ur[n&255]}function Iv(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function Tv(t,e,n){
-    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function _v(t,e=Buffer.alloc(
-    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+ks<=o.length;i+=ks){let a=n^Iv(o,i),d=r^Iv(o,i+4);n=Tv(ur,a,d),r=Tv(lr,a,d)}for(;i<
-    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^ur[a],r=r>>>8^lr[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var tk=6,nk=255;function*Nv(t){let e=tk;for(;e<t.length&&t[e]!==nk;){let{value:n,size:r}=rk(t,e);yield n,e+=r+sk(r)}}function rk(t,e){let n=t[e],r=(o,i)=>({value:t.
+    `).join("")}`}var Dv=require("node:path");var uP=/^format-(\d+)$/;async function Ha(t){let e=await v.readdir(t).catch(r=>{if(r.code==="ENOENT"||r.code==="ENOTDIR")return[];throw r}),n=Math.max(...e.map(
+    r=>Number(uP.exec(r)?.[1]??1)));return n>1?n:void 0}async function Fv(t){let e=(0,Dv.join)(t,`format-${1}`);v.existsSync(e)||await Oe(e,!0).catch(()=>{})}var qa=require("node:fs/promises"),Ga=require("node:path"),Jv=require("node:timers/promises");var pP=3e3;async function dr({local:t,agentPort:e}){return vm({host:t,port:e,path:"/status?refresh",timeout:pP})}var Mn=require("node:path");var Va=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(je+_r)),this.checksum=
+    Wv([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-_r).toString("latin1")),n=e?this.last.subarray(
+    0,-_r):this.last;if(n.at(-je-1)!==te.end&&!e)throw new V("the dump is truncated");fP(n.subarray(-je),Wv([n.subarray(0,-je)],this.checksum))}};function fP(t,e){if(!t.
+    every(r=>r===0)&&!t.equals(e))throw new V("the dump is damaged: its checksum does not match")}var mP=0x95ac9329ac4bc9b5n,ks=8,cr=new Int32Array(ks*256),lr=new Int32Array(
+    ks*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^mP:e>>1n;cr[t]=Number(e>>32n),lr[t]=Number(e&0xffffffffn)}for(let t=256;t<ks*256;t++){
+    let[e,n]=[cr[t-256],lr[t-256]];cr[t]=e>>>8^cr[n&255],lr[t]=(n>>>8|e<<24)^lr[n&255]}function jv(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function $v(t,e,n){
+    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function Wv(t,e=Buffer.alloc(
+    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+ks<=o.length;i+=ks){let a=n^jv(o,i),d=r^jv(o,i+4);n=$v(lr,a,d),r=$v(cr,a,d)}for(;i<
+    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^lr[a],r=r>>>8^cr[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var hP=6,yP=255;function*Uv(t){let e=hP;for(;e<t.length&&t[e]!==yP;){let{value:n,size:r}=gP(t,e);yield n,e+=r+SP(r)}}function gP(t,e){let n=t[e],r=(o,i)=>({value:t.
     subarray(e+o,e+o+i),size:o+i}),s=(o,i)=>({value:Buffer.from(String(i)),size:o});if(n<128)return s(1,n);if(n<192)return r(1,n&63);if(n<224){let o=(n&31)<<8|t[e+1];
     return s(2,o>=4096?o-8192:o)}if(n<240)return r(2,(n&15)<<8|t[e+1]);if(n===240)return r(5,t.readUInt32LE(e+1));if(n===241)return s(3,t.readInt16LE(e+1));if(n===242)
     return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new V(`invalid listpack element pref\
-    ix ${n}`)}function sk(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var Yl="vectorset",Lv="Delete or convert the key, or use the source's engine.",Cv="Load the module on the target. In a topology, add it to 'modules'.";function ok(t){
-    return JSON.stringify(t.toString("utf8",0,200))}function ik(t,e,n,r=Lv){return new jr(`${t.name} cannot hold the key ${ok(e)}: it ${n}. ${r}`,e)}function Dv(t,e,n){
-    if(!(t.modules.filter(s=>s===Yl==(e===Yl)).length>0))throw n?ik(t,n,`has the module type ${e}`,e===Yl?Lv:Cv):new jr(`${t.name} cannot load global module data (s\
-    uch as search indexes) of type ${e}. ${Cv}`)}function*ak(t,e){let n=yield*t.byte();switch(n){case se.database:return{database:yield*t.length()};case se.expiresMs:return{expiresAt:yield*t.time()};case se.expires:
-    return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case se.idle:return{idle:yield*t.length()};case se.frequency:return{frequency:yield*t.byte()};case se.function:
-    return{library:yield*t.string()};case se.sizes:return yield*Lt(t,2),{};case se.slotInfo:return yield*Lt(t,3),{};case se.aux:return yield*t.skipString(),yield*t.
-    skipString(),{};case se.moduleData:{let r=yield*$v(t);return e&&Dv(e,r),yield*Wv(t),{}}default:throw new Bn(`opcode ${n}`)}}var jv=16,Kl=8,dk=new Set([O.string,
-    O.hashZipmap,O.listZiplist,O.setIntset,O.sortedSetZiplist,O.hashZiplist,O.hashListpack,O.sortedSetListpack,O.setListpack]);function*ck(t,e){if(dk.has(e))return yield*t.
-    skipString();if(Zp.includes(e))return yield*uk(t,e,(n,r)=>r);switch(e){case O.list:case O.set:case O.listQuicklist:return yield*Xl(t,yield*t.length());case O.hash:
-    return yield*Xl(t,2*(yield*t.length()));case O.sortedSetAsText:return yield*Kt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case O.
-    sortedSet:return yield*Kt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case O.listQuicklist2:return yield*Kt(t,function*(){yield*t.length(),yield*t.skipString()});default:
-    throw new Bn(`value type ${e}`)}}function*Kt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*Lt(t,e){for(let n=e;n>0;n--)yield*t.length()}function*Xl(t,e){
-    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var lk="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*$v(t){
-    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>lk[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Wv(t){for(let e=yield*t.length();e!==0;e=
+    ix ${n}`)}function SP(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var Zl="vectorset",Hv="Delete or convert the key, or use the source's engine.",Bv="Load the module on the target. In a topology, add it to 'modules'.";function vP(t){
+    return JSON.stringify(t.toString("utf8",0,200))}function wP(t,e,n,r=Hv){return new Nr(`${t.name} cannot hold the key ${vP(e)}: it ${n}. ${r}`,e)}function Vv(t,e,n){
+    if(!(t.modules.filter(s=>s===Zl==(e===Zl)).length>0))throw n?wP(t,n,`has the module type ${e}`,e===Zl?Hv:Bv):new Nr(`${t.name} cannot load global module data (s\
+    uch as search indexes) of type ${e}. ${Bv}`)}function*bP(t,e){let n=yield*t.byte();switch(n){case te.database:return{database:yield*t.length()};case te.expiresMs:return{expiresAt:yield*t.time()};case te.expires:
+    return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case te.idle:return{idle:yield*t.length()};case te.frequency:return{frequency:yield*t.byte()};case te.function:
+    return{library:yield*t.string()};case te.sizes:return yield*Ct(t,2),{};case te.slotInfo:return yield*Ct(t,3),{};case te.aux:return yield*t.skipString(),yield*t.
+    skipString(),{};case te.moduleData:{let r=yield*Yv(t);return e&&Vv(e,r),yield*Kv(t),{}}default:throw new Un(`opcode ${n}`)}}var Gv=16,eu=8,RP=new Set([x.string,
+    x.hashZipmap,x.listZiplist,x.setIntset,x.sortedSetZiplist,x.hashZiplist,x.hashListpack,x.sortedSetListpack,x.setListpack]);function*EP(t,e){if(RP.has(e))return yield*t.
+    skipString();if(Bp.includes(e))return yield*MP(t,e,(n,r)=>r);switch(e){case x.list:case x.set:case x.listQuicklist:return yield*tu(t,yield*t.length());case x.hash:
+    return yield*tu(t,2*(yield*t.length()));case x.sortedSetAsText:return yield*zt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case x.
+    sortedSet:return yield*zt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case x.listQuicklist2:return yield*zt(t,function*(){yield*t.length(),yield*t.skipString()});default:
+    throw new Un(`value type ${e}`)}}function*zt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*Ct(t,e){for(let n=e;n>0;n--)yield*t.length()}function*tu(t,e){
+    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var AP="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Yv(t){
+    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>AP[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Kv(t){for(let e=yield*t.length();e!==0;e=
     yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(8);else if(e===5)yield*t.skipString();else throw new V(
-    `invalid tag ${e} in a module's data`)}function*uk(t,e,n){yield*Xl(t,2*(yield*t.length())),yield*Lt(t,3),e>=O.stream2&&(yield*n(O.stream2,Lt(t,5))),yield*Kt(t,()=>pk(
-    t,e,n)),e>=O.stream4&&(yield*n(O.stream4,fk(t)))}function*pk(t,e,n){yield*t.skipString(),yield*Lt(t,2),e>=O.stream2&&(yield*n(O.stream2,Lt(t,1))),yield*Kt(t,function*(){
-    yield*t.skip(jv+Kl),yield*t.length()}),yield*Kt(t,function*(){yield*t.skipString(),yield*t.skip(Kl),e>=O.stream3&&(yield*n(O.stream3,t.skip(Kl))),yield*Fv(t)}),
-    e>=O.stream5&&(yield*n(O.stream5,Fv(t)))}function*Fv(t){let e=yield*t.length();return yield*t.skip(jv*e),e>0}function*fk(t){yield*Lt(t,2),yield*Kt(t,function*(){
-    yield*t.skipString(),yield*Kt(t,function*(){yield*t.skipString(),yield*Lt(t,2)})}),yield*Lt(t,2)}var mk=[O.valkeyHashWithTtls,O.hashWithTtls,O.hashListpackWithTtls];
-    function*hk(t,e,n){let r=e===O.valkeyHashWithTtls?0:yield*t.time();if(e===O.hashListpackWithTtls)return yk(yield*t.string(),n);let s=yield*t.length();n.count?.(
-    s);for(let o=s;o>0;o--){let i=e===O.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),d=t.stringNow()??(yield*t.string());if(e===O.hashWithTtls)
-    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function yk(t,e){let n=[...Nv(t)];if(n.length%3!==0)throw new V("a hash has\
-     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var zl=class extends $r{*skipString(){yield*(yield*this.
-    peek())===gk?this.string():super.skipString()}},gk=195;async function Uv(t,e){let n=new zl,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){Xd(yield*n.take(Dr));
-    let a=0;for(let c=yield*n.peek();c!==se.end;c=yield*n.peek())c>=se.lowest?a+=yield*Sk(n,c):(yield*vk(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
-    n.position-1;if(d>De)throw new V("the end marker is not at the end");r={...r,isWholeDump:d===De}}let i=o();try{for await(let a of t)if(n.feed(Buffer.from(a)),i.
-    next().done)break;return r}catch(a){if(!(a instanceof V||a instanceof Bn))throw a;return s}}function*Sk(t,e){if(e!==se.sizes)return yield*ak(t),0;yield*t.skip(1);
-    let n=yield*t.length();return yield*t.length(),n}function*vk(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===O.module?(yield*$v(t),yield*Wv(t)):
-    mk.includes(n)?yield*hk(t,n,{field:()=>{}}):yield*ck(t,n),t.position-e===3)throw new V("the dump is filled with zeros")}async function Bv(t,e,n){let r=n.map(i=>({end:i,sharedBytes:Math.max(0,i.bytes-Oo),bytes:0,isExact:!1})),s=({epoch:i,offset:a,bytes:d})=>{for(let c of r){let l=i-
-    c.end.epoch||a-c.end.offset;if(l<0)continue;let u=Math.max(0,d-Oo),p=l===0||c.end.hasGap?Math.min(u,c.sharedBytes):0;c.sharedBytes-=p,c.bytes+=u-p,c.isExact||=l===
-    0}},o=new Un(e,s);for(let i of t)i.path?await o.scan(i.path,i):o.skip(i.end-i.start);return s(o.position),r.map(({bytes:i,isExact:a})=>({bytes:i,isExact:a}))}async function Ql(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await Fe(t,"",e),c=await bk(r),l=Ek(t.path,s,n||e===void 0),u=[...i===
+    `invalid tag ${e} in a module's data`)}function*MP(t,e,n){yield*tu(t,2*(yield*t.length())),yield*Ct(t,3),e>=x.stream2&&(yield*n(x.stream2,Ct(t,5))),yield*zt(t,()=>xP(
+    t,e,n)),e>=x.stream4&&(yield*n(x.stream4,OP(t)))}function*xP(t,e,n){yield*t.skipString(),yield*Ct(t,2),e>=x.stream2&&(yield*n(x.stream2,Ct(t,1))),yield*zt(t,function*(){
+    yield*t.skip(Gv+eu),yield*t.length()}),yield*zt(t,function*(){yield*t.skipString(),yield*t.skip(eu),e>=x.stream3&&(yield*n(x.stream3,t.skip(eu))),yield*qv(t)}),
+    e>=x.stream5&&(yield*n(x.stream5,qv(t)))}function*qv(t){let e=yield*t.length();return yield*t.skip(Gv*e),e>0}function*OP(t){yield*Ct(t,2),yield*zt(t,function*(){
+    yield*t.skipString(),yield*zt(t,function*(){yield*t.skipString(),yield*Ct(t,2)})}),yield*Ct(t,2)}var kP=[x.valkeyHashWithTtls,x.hashWithTtls,x.hashListpackWithTtls];
+    function*PP(t,e,n){let r=e===x.valkeyHashWithTtls?0:yield*t.time();if(e===x.hashListpackWithTtls)return IP(yield*t.string(),n);let s=yield*t.length();n.count?.(
+    s);for(let o=s;o>0;o--){let i=e===x.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),d=t.stringNow()??(yield*t.string());if(e===x.hashWithTtls)
+    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function IP(t,e){let n=[...Uv(t)];if(n.length%3!==0)throw new V("a hash has\
+     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var nu=class extends jr{*skipString(){yield*(yield*this.
+    peek())===TP?this.string():super.skipString()}},TP=195;async function Xv(t,e){let n=new nu,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){Jd(yield*n.take(Tr));
+    let a=0;for(let c=yield*n.peek();c!==te.end;c=yield*n.peek())c>=te.lowest?a+=yield*_P(n,c):(yield*NP(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
+    n.position-1;if(d>je)throw new V("the end marker is not at the end");r={...r,isWholeDump:d===je}}let i=o();try{for await(let a of t)if(n.feed(Buffer.from(a)),i.
+    next().done)break;return r}catch(a){if(!(a instanceof V||a instanceof Un))throw a;return s}}function*_P(t,e){if(e!==te.sizes)return yield*bP(t),0;yield*t.skip(1);
+    let n=yield*t.length();return yield*t.length(),n}function*NP(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===x.module?(yield*Yv(t),yield*Kv(t)):
+    kP.includes(n)?yield*PP(t,n,{field:()=>{}}):yield*EP(t,n),t.position-e===3)throw new V("the dump is filled with zeros")}async function zv(t,e,n){let r=n.map(i=>({end:i,sharedBytes:Math.max(0,i.bytes-Po),bytes:0,isExact:!1})),s=({epoch:i,offset:a,bytes:d})=>{for(let c of r){let l=i-
+    c.end.epoch||a-c.end.offset;if(l<0)continue;let u=Math.max(0,d-Po),p=l===0||c.end.hasGap?Math.min(u,c.sharedBytes):0;c.sharedBytes-=p,c.bytes+=u-p,c.isExact||=l===
+    0}},o=new Bn(e,s);for(let i of t)i.path?await o.scan(i.path,i):o.skip(i.end-i.start);return s(o.position),r.map(({bytes:i,isExact:a})=>({bytes:i,isExact:a}))}async function ru(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await $e(t,"",e),c=await LP(r),l=FP(t.path,s,n||e===void 0),u=[...i===
     void 0?[]:[`Damage: ${i}.`],...c.report,...l.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The files do not \
-    show how up to date they are."],p=Fn({base:fn,increments:[mn]});return{report:u,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(l.unreadableBytes??
-    0),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,writesAfter:f=>Bv(l.parts,e,f),async write(f){await Z((0,An.join)(f,fn),Hv(c)),await Z((0,An.join)(f,mn),
-    Hv(l)),await Z((0,An.join)(f,Se),p)}}}async function*Hv({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:it(e.path,e)}async function bk(t){if(t===void 0)
-    return{pieces:Yd(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,An.basename)(t),{size:n}=await w.stat(t);if(await Rk(
-    t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=it(t,{start:0,end:await no(t)}),{end:s,keys:o,announcedKeys:i,
-    isWholeDump:a}=await Uv(r,n);if(o===0)return{pieces:Yd(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat([Buffer.of(se.end),Buffer.alloc(De)]),c=a?`all\
+    show how up to date they are."],p=Dn({base:hn,increments:[yn]});return{report:u,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(l.unreadableBytes??
+    0),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,writesAfter:f=>zv(l.parts,e,f),async write(f){await J((0,Mn.join)(f,hn),Qv(c)),await J((0,Mn.join)(f,yn),
+    Qv(l)),await J((0,Mn.join)(f,ve),p)}}}async function*Qv({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:ot(e.path,e)}async function LP(t){if(t===void 0)
+    return{pieces:Gd(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Mn.basename)(t),{size:n}=await v.stat(t);if(await DP(
+    t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=ot(t,{start:0,end:await no(t)}),{end:s,keys:o,announcedKeys:i,
+    isWholeDump:a}=await Xv(r,n);if(o===0)return{pieces:Gd(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat([Buffer.of(te.end),Buffer.alloc(je)]),c=a?`all\
      ${o} keys are readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys are readable. MISSING: ${i-o} keys, and all da\
     tabases after byte ${s}.`,l=Math.max(n-s-d.length,Math.round((i-o)*(s/o+25)),0);return{pieces:[{path:t,start:0,end:s},d],report:[`${e}: ${c}`],unreadableBytes:l}}
-    async function Rk(t,e){let n=new Wa(Buffer.alloc(De));for await(let r of it(t,{start:0,end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof V)return!1;
-    throw r}}function Ek(t,e,n){let r=[],s=[],o=[],i=!1,a=0;for(let{name:d,size:c,readable:l,hasGap:u,isAltered:p,lostBytes:f,end:m}of e){let y=(0,An.join)(t,d),S=n?
-    l.slice(0,1):l,b=i?[]:S.filter(R=>R.start<R.end);for(let R of b)r.push(...R.start>0?[Bp]:[],{path:y,...R});let A=Math.max(c,m+f),v=[{end:0},...b].map((R,P)=>({start:R.
-    end,end:b[P]?.start??A})).filter(R=>R.start<R.end&&R.end-R.start!==Mo.length);s.push(...[...v,...b.map(R=>({path:y,...R}))].sort((R,P)=>R.start-P.start)),a+=v.reduce(
-    (R,P)=>R+P.end-P.start,0);for(let R of v)o.push(`${d}: MISSING: the writes in bytes ${R.start} to ${R.end} of ${A}.`);p&&!u?o.push(`${d}: ALTERED: the checksum \
-    does not match, so at least one write is wrong.`):v.length===0&&o.push(`${d}: intact.`),i||=n&&v.length>0}return{pieces:r,parts:s,report:o,unreadableBytes:a}}var Ak=1.5,Is=100,Mk=3e3;async function Ue(t){let{known:e,memory:n,...r}=qi(await cr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
+    async function DP(t,e){let n=new Va(Buffer.alloc(je));for await(let r of ot(t,{start:0,end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof V)return!1;
+    throw r}}function FP(t,e,n){let r=[],s=[],o=[],i=!1,a=0;for(let{name:d,size:c,readable:l,hasGap:u,isAltered:p,lostBytes:f,end:m}of e){let y=(0,Mn.join)(t,d),S=n?
+    l.slice(0,1):l,w=i?[]:S.filter(E=>E.start<E.end);for(let E of w)r.push(...E.start>0?[zp]:[],{path:y,...E});let A=Math.max(c,m+f),b=[{end:0},...w].map((E,_)=>({start:E.
+    end,end:w[_]?.start??A})).filter(E=>E.start<E.end&&E.end-E.start!==ko.length);s.push(...[...b,...w.map(E=>({path:y,...E}))].sort((E,_)=>E.start-_.start)),a+=b.reduce(
+    (E,_)=>E+_.end-_.start,0);for(let E of b)o.push(`${d}: MISSING: the writes in bytes ${E.start} to ${E.end} of ${A}.`);p&&!u?o.push(`${d}: ALTERED: the checksum \
+    does not match, so at least one write is wrong.`):b.length===0&&o.push(`${d}: intact.`),i||=n&&b.length>0}return{pieces:r,parts:s,report:o,unreadableBytes:a}}var jP=1.5,Ps=100,$P=3e3;async function He(t){let{known:e,memory:n,...r}=Yi(await dr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
     volume yet. See its log.");let{phase:s}=r.incarnation;return{...r,known:e,own:n?.member.report,peers:Object.values(e.agents).map(({report:o})=>o),info:e.server.
-    state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function qv(t,e){let n=await Ue(t),r=({info:s})=>s?.linkUp&&
-    s.offset<e;for(let s=0;r(n)&&s<Mk;s+=Is)await(0,Vv.setTimeout)(Is),n=await Ue(t);return n}async function Ha(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=Ok(
-    t,e)??await xk(t,e,n),d=a?.epoch?{...a,lineage:r.epochRecord?.term.lineage}:void 0,c=(0,Ba.join)(t.dataDir,"redis"),l=(await zn(c)).map(async({name:p})=>({name:p,
-    bytes:await rs(c,[p])})),u=s?.term.isWritable?"master":"head";return{state:zs(JSON.stringify([d,i,o.map(({ordinal:p})=>p)])),server:s?.isLeading?u:r.server.state===
-    "running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:d,kept:await Promise.all(l)}}function Ok({ordinal:t},{known:e,
-    own:n,info:r}){let{epochRecord:s,server:o}=e;if(!s||!r||r.loading||o.run===void 0)return;let{epoch:i=0,stream:a,file:d}=n?.position??tn(s,t,{run:o.run,info:r})??
-    {};if(!(!a||r.streamOffset===void 0&&!s.term.isWritable))return{epoch:i,stream:a,isLive:!0,mark:d?.epoch===i?d:void 0,keys:r.keys,findings:[]}}async function xk(t,{
-    known:{epochRecord:e},own:n,info:r},s){let o=await Yv(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await Pk(t.dataDir,
+    state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function Zv(t,e){let n=await He(t),r=({info:s})=>s?.linkUp&&
+    s.offset<e;for(let s=0;r(n)&&s<$P;s+=Ps)await(0,Jv.setTimeout)(Ps),n=await He(t);return n}async function Ya(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=WP(
+    t,e)??await UP(t,e,n),d=a?.epoch?{...a,lineage:r.epochRecord?.term.lineage}:void 0,c=(0,Ga.join)(t.dataDir,"redis"),l=(await zn(c)).map(async({name:p})=>({name:p,
+    bytes:await rs(c,[p])})),u=s?.term.isWritable?"master":"head";return{state:Wo(JSON.stringify([d,i,o.map(({ordinal:p})=>p)])),server:s?.isLeading?u:r.server.state===
+    "running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:d,kept:await Promise.all(l)}}function WP({ordinal:t},{known:e,
+    own:n,info:r}){let{epochRecord:s,server:o}=e;if(!s||!r||r.loading||o.run===void 0)return;let{epoch:i=0,stream:a,file:d}=n?.position??rn(s,t,{run:o.run,info:r})??
+    {};if(!(!a||r.streamOffset===void 0&&!s.term.isWritable))return{epoch:i,stream:a,isLive:!0,mark:d?.epoch===i?d:void 0,keys:r.keys,findings:[]}}async function UP(t,{
+    known:{epochRecord:e},own:n,info:r},s){let o=await tw(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await BP(t.dataDir,
     a),u={file:c,received:l,isOutdated:!1,isSynced:!1},p=e?Xe(e,t.ordinal,u).received:l,f=d.isDamaged||!i.there||n?.position?.isUnreadable,m=r&&!r.loading&&!r.hasStoppedAof&&
-    !f,y=Math.max(1,e?.term.isWritable?e.term.epoch:0),S=a.format==="snapshot"?i.position.offset:0,b=i.repair==="shortened"&&i.fault===void 0;return{epoch:p?.epoch??
-    c?.epoch??y,stream:p&&{id:p.id,offset:p.offset,since:p.since},mark:p?void 0:c??(S>0?{offset:S,bytes:0}:void 0),idleFrom:d.idleFrom,incarnation:Vt(t.dataDir)?.id,
-    forcedIn:e?.term.forcedIn,keys:m?r.keys:void 0,lastWrite:i.repair?void 0:await kk(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,findings:[
-    ...b?["MISSING: the writes at the end of a file."]:[],...Gv(d)]}}async function Pk(t,e){if(!Br(t))return;let n=await Fe(e,""),r=n.increments.map(s=>s.hasGap?{...s,
-    end:s.size}:s);return _o(t,{...n,increments:r})}function Gv({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.test(e))}async function Yv({dataDir:t,persistent:e,
-    snapshots:n},{stopsAtDamage:r}){let s=new qn(t,e,n),o=Vt(t)?.id,{data:i}=await s.read("",void 0,o),a=i.there?await le(t):s.damagedSource();return a&&{data:i,source:a,
-    plan:await Ql(a,Kv(t),r)}}function Kv(t){let{id:e,writer:n}=Vt(t)??{};return n?.role==="standby"&&!n.migration?n.follows:e}async function pr(t,e){let{dataDir:n}=t;
-    if(e.copy!==void 0)return Ql(await ff(n,e.copy),Kv(n),e.stopsAtDamage);let r=await Yv(t,e);if(!r)throw new Error("This server has no data files.");return r.plan}
-    async function kk({format:t,path:e}){let n=t==="snapshot"?void 0:(await vt(e)).increments.at(-1);return(await(0,Ua.stat)((0,Ba.join)(e,n??""))).mtime.toISOString()}
-    async function Xv(t,e){let n=await pr(t,e),r=await(0,Ua.readFile)((0,Ba.join)(t.configDir,"redis.conf"),"utf8"),s=await Pv(t,r,n),{known:o,info:i,workload:a}=await Ue(
-    t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The server is loading its data.");let d=t.memory-Ak*(a?.usedMemory??t.memory);return{
+    !f,y=Math.max(1,e?.term.isWritable?e.term.epoch:0),S=a.format==="snapshot"?i.position.offset:0,w=i.repair==="shortened"&&i.fault===void 0;return{epoch:p?.epoch??
+    c?.epoch??y,stream:p&&{id:p.id,offset:p.offset,since:p.since},mark:p?void 0:c??(S>0?{offset:S,bytes:0}:void 0),idleFrom:d.idleFrom,incarnation:qt(t.dataDir)?.id,
+    forcedIn:e?.term.forcedIn,keys:m?r.keys:void 0,lastWrite:i.repair?void 0:await HP(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,findings:[
+    ...w?["MISSING: the writes at the end of a file."]:[],...ew(d)]}}async function BP(t,e){if(!Ur(t))return;let n=await $e(e,""),r=n.increments.map(s=>s.hasGap?{...s,
+    end:s.size}:s);return Co(t,{...n,increments:r})}function ew({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.test(e))}async function tw({dataDir:t,persistent:e,
+    snapshots:n},{stopsAtDamage:r}){let s=new qn(t,e,n),o=qt(t)?.id,{data:i}=await s.read("",void 0,o),a=i.there?await ue(t):s.damagedSource();return a&&{data:i,source:a,
 immutable: true
 ---
 apiVersion: v1
@@ -2171,220 +2170,689 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application-agent-a2e0631b
+  name: application-agent-ebc156b8
 data:
   agent.cjs.part3: |
-    command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:Gv(n)}}var Ya=require("node:fs"),ew=require("node:path"),eu=require("node:timers/promises");var Jv=require("node:timers/promises");var Va=require("node:crypto");function qa(t,e){return(0,Va.createHmac)("sha256",e).update(t).digest("hex")}function zv(t,e,n){return qa(`switchover ${t} ${e}`,n)}
-    function Jl(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Va.timingSafeEqual)(n,r)}var Ik=1e4;async function Ga(t,...e){let n=await Ye(t,e,Ik);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${Ie(n)}`)}
-    async function Ts(t){return Cu(String(await Ga(t,"INFO")))}var lY=64*1024;var hY=2**20;var Qv=100,Tk=6e4;async function Zv(t){let e=await Ts(t);await Ma(()=>Ga(t,"BGSAVE"),{delayMs:Qv,timeoutMs:Tk});let n=await Ts(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Ts(
-    t))await(0,Jv.setTimeout)(Qv);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var tw=3e4,Zl="another recovery is running on this server.";function we(t){return new Error(`Nothing was done, because ${t}`)}async function nw(t,e,n){let r=await Ue(
-    t),{own:s,known:o,isWritable:i,isCandidate:a}=r,{state:d,data:c}=await Ha(t,r,n);if(d!==e)throw we("the data or the set of running pods has changed. Run the com\
-    mand again.");if(i&&!a&&(Nk(r)||o.server.state!=="waiting"))throw we("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&qr(s,_s(r).slice(
-    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await pr(t,n):void 0;return sw(t,r,u,!c)}async function rw(t,e){if(!t.persistent)
-    throw we("a topology without persistence cannot keep its current data.");let n=await Ue(t),r=await pr(t,e);if(t.snapshots&&n.info?.keys&&!await Zv(Fa(t,"redis",
-    "agent")))throw we("the server could not save its current data. Free space on its volume.");return sw(t,n,r,!1)}async function sw(t,e,n,r){let{runDir:s,dataDir:o}=t,
-    i=()=>(0,Ya.existsSync)($e(s));if(i())throw we(Zl);e.own?.server==="recovering"?await tu(t):await iw(t,e);let a=Math.max(0,..._s(e).map(({term:c})=>c.epoch));await(n?
-    _k(t,n,a):Lo(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!_f(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
-    void 0}))throw we(Zl);if(e.isWritable)return a;if(await uw(t,({own:c})=>c?.hasOverride||!i()),!i())throw we("the data or the set of running pods has changed. Ru\
-    n the command again.");return a}function _k(t,e,n){return Mf(t.dataDir,async r=>{if(await e.write(r),ow(await Ue(t),n)!==void 0)throw we("a master was elected i\
-    n the meantime. Run the command again.");if((0,Ya.existsSync)($e(t.runDir)))throw we(Zl)})}function ow(t,e){return _s(t).map(({term:r})=>r).find(r=>r.isWritable&&
-    r.epoch>e&&r.master!==void 0)?.master}function Nk(t){return _s(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function _s({own:t,peers:e}){return t?[t,...e.filter(
-    n=>bt(n,t.term.lineage))]:[]}async function iw(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await uv(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
-    servers.length,"agents"];if(!(s>o/2))throw we(`only ${s} of ${o} ${i} reply, and a promotion needs a majority. Start the other pods, if necessary with empty vol\
-    umes.`)}async function aw(t){(await Ue(t)).incarnation?.phase==="receiving"&&q($e(t.runDir))}async function dw(t,e,n){let r=performance.now()+(n?0:tw);for(let s=!0;s;await(0,eu.setTimeout)(
-    Is)){s=(0,Ya.existsSync)($e(t.runDir))||performance.now()<r;let o=await Ue(t),i=ow(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(
-    "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function cw(t,e){let n=await Ue(t),{phase:r,attached:s,
-    load:o}=n.incarnation??{},i=_s(n).some(a=>a!==n.own&&(a.isLeading||a.isPreparing));if(r!=="receiving"||i)throw we("the topology is changing its head or its phas\
-    e. Run the command again.");if(s)throw we("a mover, a bridge or a restore Job is still attached. Use 'cdkrs cutover' or 'cdkrs promote', or stop that pod and wa\
-    it 30 s.");if(o&&o.state!=="complete"&&!e){let a=o.problem===void 0?"":` (${o.problem})`;throw we(`the copy of ${o.source} is incomplete${a}. Add --incomplete t\
-    o use the partial data.`)}await iw(t,n),await lw(t,({incarnation:a})=>a?.phase!=="receiving")}async function tu(t){let e=({own:n})=>n?.server!=="recovering";if(e(
-    await Ue(t)))throw we("this pod is not waiting for the other agents' reports.");await lw(t,e)}async function lw(t,e){let n=(0,ew.join)(t.runDir,"promote");G(n,""),
-    await uw(t,e).finally(()=>q(n))}async function uw(t,e){let n=performance.now()+tw;for(;!e(await Ue(t));){if(performance.now()>n)throw we("the agent has not acce\
-    pted the request. See its log.");await(0,eu.setTimeout)(Is)}}async function fw(t,e){let[n="",r]=e.filter(i=>!i.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>Ha(t,await qv(t,Number(
-    r??0)),s),"count-writes":async()=>(await pr(t,s)).writesAfter(JSON.parse(`${r}`)),"prepare-count":()=>Xv(t,{...s,copy:r}),"end-count":()=>kv(t.dataDir),choose:()=>nw(
-    t,`${r}`,s),restore:()=>rw(t,{...s,copy:`${r}`}),withdraw:()=>aw(t),result:()=>dw(t,Number(r),e.includes("--chosen")),"end-import":()=>cw(t,e.includes("--incomp\
-    lete")),admit:()=>tu(t),delete:()=>Ck(t,`${r}`)};if(!Object.hasOwn(o,n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);return await o[n]?.()??
-    {}}async function Ck({dataDir:t},e){if(!(await zn((0,pw.join)(t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await At(t,
-    e)}var hw=require("node:crypto"),yw=require("node:path"),gw=require("node:timers/promises");async function Sw(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,hw.randomUUID)(),
-    o=(0,yw.join)(t.runDir,Bs);if(!Hs(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
-    now();for(;performance.now()-i<4e4;){await(0,gw.setTimeout)(250);let d=(await cr(t).then(qi,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
+    plan:await ru(a,nw(t),r)}}function nw(t){let{id:e,writer:n}=qt(t)??{};return n?.role==="standby"&&!n.migration?n.follows:e}async function ur(t,e){let{dataDir:n}=t;
+    if(e.copy!==void 0)return ru(await Sf(n,e.copy),nw(n),e.stopsAtDamage);let r=await tw(t,e);if(!r)throw new Error("This server has no data files.");return r.plan}
+    async function HP({format:t,path:e}){let n=t==="snapshot"?void 0:(await gt(e)).increments.at(-1);return(await(0,qa.stat)((0,Ga.join)(e,n??""))).mtime.toISOString()}
+    async function rw(t,e){let n=await ur(t,e),r=await(0,qa.readFile)((0,Ga.join)(t.configDir,"redis.conf"),"utf8"),s=await Cv(t,r,n),{known:o,info:i,workload:a}=await He(
+    t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The server is loading its data.");let d=t.memory-jP*(a?.usedMemory??t.memory);return{
+    command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:ew(n)}}var Qa=require("node:fs"),dw=require("node:path"),iu=require("node:timers/promises");var iw=require("node:timers/promises");var Ka=require("node:crypto");function Xa(t,e){return(0,Ka.createHmac)("sha256",e).update(t).digest("hex")}function sw(t,e,n){return Xa(`switchover ${t} ${e}`,n)}
+    function su(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Ka.timingSafeEqual)(n,r)}var VP=1e4;async function za(t,...e){let n=await Ye(t,e,VP);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${Ne(n)}`)}
+    async function Is(t){return Wu(String(await za(t,"INFO")))}var jY=64*1024;var HY=2**20;var ow=100,qP=6e4;async function aw(t){let e=await Is(t);await Oa(()=>za(t,"BGSAVE"),{delayMs:ow,timeoutMs:qP});let n=await Is(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Is(
+    t))await(0,iw.setTimeout)(ow);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var cw=3e4,ou="another recovery is running on this server.";function be(t){return new Error(`Nothing was done, because ${t}`)}async function lw(t,e,n){let r=await He(
+    t),{own:s,known:o,isWritable:i,isCandidate:a}=r,{state:d,data:c}=await Ya(t,r,n);if(d!==e)throw be("the data or the set of running pods has changed. Run the com\
+    mand again.");if(i&&!a&&(YP(r)||o.server.state!=="waiting"))throw be("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&Vr(s,Ts(r).slice(
+    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await ur(t,n):void 0;return pw(t,r,u,!c)}async function uw(t,e){if(!t.persistent)
+    throw be("a topology without persistence cannot keep its current data.");let n=await He(t),r=await ur(t,e);if(t.snapshots&&n.info?.keys&&!await aw(Wa(t,"redis",
+    "agent")))throw be("the server could not save its current data. Free space on its volume.");return pw(t,n,r,!1)}async function pw(t,e,n,r){let{runDir:s,dataDir:o}=t,
+    i=()=>(0,Qa.existsSync)(Ue(s));if(i())throw be(ou);e.own?.server==="recovering"?await au(t):await mw(t,e);let a=Math.max(0,...Ts(e).map(({term:c})=>c.epoch));await(n?
+    GP(t,n,a):Fo(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!Ff(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
+    void 0}))throw be(ou);if(e.isWritable)return a;if(await vw(t,({own:c})=>c?.hasOverride||!i()),!i())throw be("the data or the set of running pods has changed. Ru\
+    n the command again.");return a}function GP(t,e,n){return If(t.dataDir,async r=>{if(await e.write(r),fw(await He(t),n)!==void 0)throw be("a master was elected i\
+    n the meantime. Run the command again.");if((0,Qa.existsSync)(Ue(t.runDir)))throw be(ou)})}function fw(t,e){return Ts(t).map(({term:r})=>r).find(r=>r.isWritable&&
+    r.epoch>e&&r.master!==void 0)?.master}function YP(t){return Ts(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function Ts({own:t,peers:e}){return t?[t,...e.filter(
+    n=>vt(n,t.term.lineage))]:[]}async function mw(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await gv(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
+    servers.length,"agents"];if(!(s>o/2))throw be(`only ${s} of ${o} ${i} reply, and a promotion needs a majority. Start the other pods, if necessary with empty vol\
+    umes.`)}async function hw(t){(await He(t)).incarnation?.phase==="receiving"&&q(Ue(t.runDir))}async function yw(t,e,n){let r=performance.now()+(n?0:cw);for(let s=!0;s;await(0,iu.setTimeout)(
+    Ps)){s=(0,Qa.existsSync)(Ue(t.runDir))||performance.now()<r;let o=await He(t),i=fw(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(
+    "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function gw(t,e){let n=await He(t),{phase:r,attached:s,
+    load:o}=n.incarnation??{},i=Ts(n).some(a=>a!==n.own&&(a.isLeading||a.isPreparing));if(r!=="receiving"||i)throw be("the topology is changing its head or its phas\
+    e. Run the command again.");if(s)throw be("a mover, a bridge or a restore Job is still attached. Use 'cdkrs cutover' or 'cdkrs promote', or stop that pod and wa\
+    it 30 s.");if(o&&o.state!=="complete"&&!e){let a=o.problem===void 0?"":` (${o.problem})`;throw be(`the copy of ${o.source} is incomplete${a}. Add --incomplete t\
+    o use the partial data.`)}await mw(t,n),await Sw(t,({incarnation:a})=>a?.phase!=="receiving")}async function au(t){let e=({own:n})=>n?.server!=="recovering";if(e(
+    await He(t)))throw be("this pod is not waiting for the other agents' reports.");await Sw(t,e)}async function Sw(t,e){let n=(0,dw.join)(t.runDir,"promote");Y(n,""),
+    await vw(t,e).finally(()=>q(n))}async function vw(t,e){let n=performance.now()+cw;for(;!e(await He(t));){if(performance.now()>n)throw be("the agent has not acce\
+    pted the request. See its log.");await(0,iu.setTimeout)(Ps)}}async function bw(t,e){let[n="",r]=e.filter(a=>!a.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>Ya(t,await Zv(t,Number(
+    r??0)),s),"count-writes":async()=>(await ur(t,s)).writesAfter(JSON.parse(`${r}`)),"prepare-count":()=>rw(t,{...s,copy:r}),"end-count":()=>Lv(t.dataDir),choose:()=>lw(
+    t,`${r}`,s),restore:()=>uw(t,{...s,copy:`${r}`}),withdraw:()=>hw(t),result:()=>yw(t,Number(r),e.includes("--chosen")),"end-import":()=>gw(t,e.includes("--incomp\
+    lete")),admit:()=>au(t),delete:()=>KP(t,`${r}`)};if(!Object.hasOwn(o,n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);let[i]=Ot({unmet:{
+    newerFormat:await Ha(t.dataDir)}});if(i)throw new Error(`${i.message} ${Pm.VolumeTooNew.fix}`);return await o[n]?.()??{}}async function KP({dataDir:t},e){if(!(await zn(
+    (0,ww.join)(t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await Rt(t,e)}var Ew=require("node:crypto"),Aw=require("node:path"),Mw=require("node:timers/promises");async function xw(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Ew.randomUUID)(),
+    o=(0,Aw.join)(t.runDir,Bs);if(!Hs(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
+    now();for(;performance.now()-i<4e4;){await(0,Mw.setTimeout)(250);let d=(await dr(t).then(Yi,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
     now()-i>5e3&&N(o)?.includes(s))return q(o),{id:s,outcome:"refused",reason:"the agent did not read the request in time"}}throw new Error(`The agent reported no r\
-    esult within ${4e4/1e3} s. It may have been restarted.`)}var Ka=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
+    esult within ${4e4/1e3} s. It may have been restarted.`)}var Ja=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
     this.real())-this.stalledMs}realNow(){return this.real()}wallClockOffset(){let e=this.real(),n=Date.now()-e;return this.real()-e<50?n:void 0}expect(e){this.due=
     e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),
-    e}};function vw(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...mu(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>zs(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var nu=require("node:timers/promises");function ww(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var Dk=32,Fk=ww("agent",process.stderr);function xe(t){Fk({event:t.name,...t.fields,message:vp(t)})}var Xa=class{constructor(e,n=xe){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
+    e}};function Ow(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...vu(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Wo(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var du=require("node:timers/promises");function kw(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
+    `)}}var zP=32,QP=kw("agent",process.stderr);function Pe(t){QP({event:t.name,...t.fields,message:Ap(t)})}var Za=class{constructor(e,n=Pe){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
     waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<
-    pa)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.size>Dk&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},
-    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var bw=500;async function Rw(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:ru(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function ru(t,e,n,r){
-    if(e===void 0)return rt.none();for(;;){let s=Ge(e),o=rt.load(t.passwordsDir,s,n);if(o)return o;s.missing?r.set("agent",Yu):r.set("agent",`password: ${s.fault}`,
-    "error"),await(0,nu.setTimeout)(bw)}}async function Ew(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=tr(n.dir,Zn(t,n));if(o)
-    return t.exporter!==void 0&&kt(t)&&!cy(o,s)&&xe(W(`certificate: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new bi({tls:n,runDir:r,
-    local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await(0,nu.setTimeout)(bw)}}var _w=require("node:timers/promises");function $(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Be(t,e,n){return{...$(t,e,n),type:"counter"}}function su(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
-    ([a,d,c=""])=>`${t}${r}${c}${jk(a)} ${d}`)]).join(`
+    ma)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.size>zP&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},
+    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var Pw=500,JP="the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password \
+    within two minutes",ZP="the internal password is missing. Create the Secret of internalSecret (NAME-internal-auth by default) with the keys 'password' and 'veri\
+    fication'. With standbyOf, copy it from the other site";async function Iw(t,e){for(let{id:n,file:r}of t.users.filter(({name:s})=>s==="default"))await _w(r,JP,e,
+    ({value:s})=>s??t.hashesOf(n)[0])}function Tw(t,e){let n=r=>Dt.load(t.passwordsDir,r);return _w(t.internalPasswordFile,ZP,e,n)}async function _w(t,e,n,r){for(;;){
+    let s=_e(t),o=r(s);if(o!==void 0)return o;s.missing?n.set("agent",e):n.set("agent",`password: ${s.fault}`,"error"),await(0,du.setTimeout)(Pw)}}async function Nw(t,e){
+    let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=tr(n.dir,Zn(t,n));if(o)return t.exporter!==void 0&&Ze(t)&&!yy(o,s)&&Pe(W(`certifica\
+    te: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new Ri({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"e\
+    rror"),await(0,du.setTimeout)(Pw)}}var Bw=require("node:timers/promises");function $(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ve(t,e,n){return{...$(t,e,n),type:"counter"}}function cu(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
+    ([a,d,c=""])=>`${t}${r}${c}${eI(a)} ${d}`)]).join(`
     `)}
-    `}function Xt(t){return t?1:0}function jk(t){let e=Object.entries(t).map(([n,r])=>`${n}="${$k(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function $k(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function Aw(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=L(e,i-fe);return su("redis_sentinel_agent_",[Ow(),xw(o),...o.workload?
-    Uk(o.workload):[],...e.plan.hasServer?Bk(t):[],...Wk(e.incarnation?.record),$("sentinels_reachable","Number of Sentinels that have reported a master in the last\
+    `}function Qt(t){return t?1:0}function eI(t){let e=Object.entries(t).map(([n,r])=>`${n}="${tI(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function tI(t){return t.
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function Cw(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=L(e,i-me);return cu("redis_sentinel_agent_",[Dw(),Fw(o),...o.workload?
+    rI(o.workload):[],...e.plan.hasServer?sI(t):[],...nI(e.incarnation?.record),$("sentinels_reachable","Number of Sentinels that have reported a master in the last\
      five seconds.",d.answered),$("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",d.master===void 0?0:d.votes),
-    $("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...Pw(Vk(t)),$("last_switchover_seconds","How long writes were\
-     paused in the last switchover.",za(n.switchover.lastMs)),Be("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.
+    $("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...jw(iI(t)),$("last_switchover_seconds","How long writes were\
+     paused in the last switchover.",ed(n.switchover.lastMs)),Ve("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.
     failovers),$("last_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?[[{reason:r.
-    lastFailover.reason},r.lastFailover.at/1e3]]:[]),$("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",za(n.failover.
-    lastCrashMs)),Be("stalls_total","Number of times that the agent process was stalled.",s.stalls),Be("stalled_seconds_total","Total time that the agent was stalle\
-    d. This time does not count towards timeouts.",s.stalledMs/1e3),$("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/1e3),Be(
+    lastFailover.reason},r.lastFailover.at/1e3]]:[]),$("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",ed(n.failover.
+    lastCrashMs)),Ve("stalls_total","Number of times that the agent process was stalled.",s.stalls),Ve("stalled_seconds_total","Total time that the agent was stalle\
+    d. This time does not count towards timeouts.",s.stalledMs/1e3),$("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/1e3),Ve(
     "decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),$("certificate_expires_timest\
     amp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),$("resident_memory_bytes","Resident memory of the agent.",process.
-    memoryUsage.rss())])}function Mw(t,e,n){return su("redis_sentinel_agent_",[Ow(),xw(t),...Pw([...e].map(kw(n)))])}function Ow(){return $("build_info","Always 1. \
-    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function Wk(t){return[$("phase","1 for the topology's current phase (such as ac\
-    tive), otherwise 0. Read from this pod's volume.",Yo.map(e=>[{phase:e},Xt(t?.phase===e)])),$("load_failed","Whether importing the topology's data has failed.",Xt(
-    t?.phase==="receiving"&&t.load?.state==="failed"))]}function xw(t){let e=new Map(Sn(t).map(({type:n,reason:r})=>[n,r]));return $("condition","Whether the condit\
-    ion in the type label is true for this pod. If so, the reason label names the cause.",bc.map(n=>[{type:n,reason:e.get(n)??""},Xt(e.has(n))]))}function Uk({usedMemory:t,
+    memoryUsage.rss())])}function Lw(t,e,n){return cu("redis_sentinel_agent_",[Dw(),Fw(t),...jw([...e].map($w(n)))])}function Dw(){return $("build_info","Always 1. \
+    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function nI(t){return[$("phase","1 for the topology's current phase (such as ac\
+    tive), otherwise 0. Read from this pod's volume.",Qo.map(e=>[{phase:e},Qt(t?.phase===e)])),$("load_failed","Whether importing the topology's data has failed.",Qt(
+    t?.phase==="receiving"&&t.load?.state==="failed"))]}function Fw(t){let e=new Map(Ot(t).map(({type:n,reason:r})=>[n,r]));return $("condition","Whether the condit\
+    ion in the type label is true for this pod. If so, the reason label names the cause.",kc.map(n=>[{type:n,reason:e.get(n)??""},Qt(e.has(n))]))}function rI({usedMemory:t,
     maxmemory:e,clients:n,counters:r}){return[$("server_memory_used_bytes","Memory that counts towards maxmemory.",t),$("server_maxmemory_bytes","The maxmemory sett\
-    ing of the server.",e),$("server_clients","Number of connections that count towards maxclients.",n),Be("server_commands_total","Number of commands that the serv\
-    er has executed.",r.commands),Be("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),Be("server_cpu_seconds_total","CPU time of th\
-    e server's main thread.",r.cpuSeconds),Be("server_errors_total","Number of error replies.",r.errors),Be("server_evicted_keys_total","Number of keys evicted beca\
-    use of maxmemory.",r.evictedKeys),Be("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was \
-    exceeded.",ni.map(s=>[{limit:s},r[s]]))]}function Bk({observed:t,memory:e,counters:n,facts:r,now:s}){let{volume:o,clockAheadMs:i,memoryLimit:a}=r,d=I(C(t),s-fe);
-    return[$("server_up","Whether the server of this pod replies.",Xt(d!==void 0)),$("server_role","1 if this pod's server has the role in the role label, otherwise\
-     0.",[[{role:"master"},Xt(d?.role==="master")],[{role:"replica"},Xt(d?.role==="replica")]]),$("server_master_since_timestamp_seconds","Unix time at which this a\
-    gent first observed the server of this pod as master.",za(n.masterSince)),$("server_link_up","Whether the replica is connected to its master.",Xt(d?.role==="rep\
-    lica"&&d.linkUp)),$("server_offset_bytes","The replication offset of the server.",d?.offset),...Hk(e.lag,d),Be("server_unresponsive_total","Number of times that\
+    ing of the server.",e),$("server_clients","Number of connections that count towards maxclients.",n),Ve("server_commands_total","Number of commands that the serv\
+    er has executed.",r.commands),Ve("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),Ve("server_cpu_seconds_total","CPU time of th\
+    e server's main thread.",r.cpuSeconds),Ve("server_errors_total","Number of error replies.",r.errors),Ve("server_evicted_keys_total","Number of keys evicted beca\
+    use of maxmemory.",r.evictedKeys),Ve("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was \
+    exceeded.",si.map(s=>[{limit:s},r[s]]))]}function sI({observed:t,memory:e,counters:n,facts:r,now:s}){let{volume:o,clockAheadMs:i,memoryLimit:a}=r,d=P(C(t),s-me);
+    return[$("server_up","Whether the server of this pod replies.",Qt(d!==void 0)),$("server_role","1 if this pod's server has the role in the role label, otherwise\
+     0.",[[{role:"master"},Qt(d?.role==="master")],[{role:"replica"},Qt(d?.role==="replica")]]),$("server_master_since_timestamp_seconds","Unix time at which this a\
+    gent first observed the server of this pod as master.",ed(n.masterSince)),$("server_link_up","Whether the replica is connected to its master.",Qt(d?.role==="rep\
+    lica"&&d.linkUp)),$("server_offset_bytes","The replication offset of the server.",d?.offset),...oI(e.lag,d),Ve("server_unresponsive_total","Number of times that\
      the server was unresponsive for at least half a second.",n.silences),$("server_longest_unresponsive_seconds","The longest period for which the server was unres\
-    ponsive.",n.longestSilenceMs/1e3),$("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",za(i)),
+    ponsive.",n.longestSilenceMs/1e3),$("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",ed(i)),
     $("server_memory_limit_bytes","Memory limit of the server container.",a?.limit),$("volume_size_bytes","Size of the data volume.",o?.size),$("volume_available_by\
-    tes","Free space on the data volume.",o?.available)]}function Hk(t,e){if(e?.role!=="master")return[];let n=t.replicas.filter(({isOnline:s})=>s),r=s=>n.map(o=>[{
+    tes","Free space on the data volume.",o?.available)]}function oI(t,e){if(e?.role!=="master")return[];let n=t.replicas.filter(({isOnline:s})=>s),r=s=>n.map(o=>[{
     ordinal:String(o.ordinal)},s(o)]);return[$("replicas_in_sync","Number of connected replicas whose lag is within the limit.",n.filter(({isAcknowledging:s,isLagging:o})=>s&&
     !o).length),$("replica_lag_seconds","Age of the oldest write that each replica lacks.",r(({lagMs:s})=>s/1e3)),$("replica_behind_bytes","Bytes of the replication\
-     stream that each replica has not acknowledged.",r(s=>Math.max(0,e.offset-s.offset)))]}function Pw(t){return[$("waiting","1 for each component of this pod that \
+     stream that each replica has not acknowledged.",r(s=>Math.max(0,e.offset-s.offset)))]}function jw(t){return[$("waiting","1 for each component of this pod that \
     is waiting, with the reason as a label.",t.map(([e])=>[e,1])),$("waiting_seconds","How long a component of this pod has been waiting. A change of reason does no\
-    t reset it.",t)]}function Vk({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(kw(n))}function kw(t){return([e,{reason:n,
-    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function za(t){return t===void 0?void 0:t/1e3}function Iw(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return qk(t,e);if(t==="sentinel")return On(Kk(e,r));let o=On(Yk(e,r));
-    if(o)return{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?Xk(e,n,r):zk(e,n,r)}function qk(t,e){let{plan:n,servers:r}=e;
-    if(t==="sentinel"||t==="replica"&&Gk(e))return;if(t!=="redis")return Na;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:On(`the server does n\
-    ot reply (${s})`)}function Gk(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?
-    !1:!n.loading&&(bo(n)||lt(t))}function Yk({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
-    "answered")return`the server does not reply (${r?.contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>fe)return`the server has not replied for ${Math.round((n-o)/
+    t reset it.",t)]}function iI({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map($w(n))}function $w(t){return([e,{reason:n,
+    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function ed(t){return t===void 0?void 0:t/1e3}function Ww(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return aI(t,e);if(t==="sentinel")return Jt(uI(e,r));let o=Jt(cI(e,r));
+    return o?{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"}:t==="redis"?Jt(lI(e,n)):t==="master"?pI(e,n,r):fI(e,n,r)}function aI(t,e){let{plan:n,servers:r}=e;
+    if(t==="sentinel"||t==="replica"&&dI(e))return;if(t!=="redis")return La;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:Jt(`the server does n\
+    ot reply (${s})`)}function dI(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?
+    !1:!n.loading&&(Ao(n)||ct(t))}function cI({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
+    "answered")return`the server does not reply (${r?.contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>me)return`the server has not replied for ${Math.round((n-o)/
     1e3)} s`;if(s.loading)return"the server is loading data from disk or from a full sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving \
-    a full sync":void 0:`the replica has no link to its master ${s.master}`}function Kk({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in thi\
-    s pod";let r=e.get(t.nearest);return!r?.view||r.contact!=="answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>fe?`the Sentinel has no\
-    t replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the Sentinel reports no master":void 0}function Xk(t,e,n){let{plan:r}=t;if(t.servers.get(r.
-    me)?.info?.role!=="master")return Mn("the server is a replica");if(e.saved.fenced)return Mn("the master is isolated, and its writes are paused");if(gs(e.switchover))
-    return Mn("a switchover is in progress");if(e.member.isDeposed)return Mn("another master is being elected");let s=L(t,n-fe),o=x(r.sentinels.length);if(s.answered<
-    o)return On(`${s.answered} of ${r.sentinels.length} Sentinels reply, and ${o} are required`);if(s.master===void 0)return On("the Sentinels report two masters");
-    if(s.master!==r.me)return Mn(`the Sentinels report ${s.master} as master`);if(!(s.votes>=o))return On(`only ${s.votes} of ${r.sentinels.length} Sentinels report\
-     this server as master`)}function zk(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return Mn("the server is the master");if(e.member.report?.
-    replication?.lagging.includes(r.ordinal))return Mn("the lag exceeds maxLag");let o=L(t,n-fe).master;return o===s.master?void 0:On(`the replica replicates from ${s.
-    master}, but the Sentinels report ${o} as master`)}function Mn(t){return{reason:t,certain:!0}}function On(t){return t===void 0?void 0:{reason:t,certain:!1}}var Qk=3e4,Jk={reason:"the pod does not accept clients yet",certain:!1};function Nw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
-    reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),l=c?t.realNow()-c.decidedAt:0;return l>Qk?`no decision for ${Math.round(l/1e3)} s`:
-    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let l=a();if(!l)return{reason:d(),certain:!1};let u=Iw(c,l.observed,l.memory,t.now());if(c==="sentinel"&&!M(
-    l.observed))return u;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return u??(p?.isOpen===!1?Jk:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
-    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,_w.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:l}=s;
-    if(!c)return Mw({unmet:l},e.reasons,t.realNow());let{observed:u,memory:p,decision:f,counters:m}=c,y={...Tw(c,r),unmet:l};return Aw({observed:u,memory:p,decision:f,
-    counters:m,clock:t,facts:y,waiting:e.reasons,now:t.now()})},status(){let c=a(),{unmet:l,isTestingSentinel:u}=s;if(!c)return{version:Vi,conditions:Sn({unmet:l}),
-    waiting:e.all()};let{observed:p,memory:f,decision:m}=c,{why:y,needs:S,waiting:b}=m??{},A=c.tasks.passwordRotations.map(R=>R.status.text).join("; ")||"no passwor\
-    d",v={...Tw(c,r),unmet:l};return{version:Vi,conditions:Sn(v),isTestingSentinel:u,workload:v.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.
-    driver.status,waiting:e.all(b),fenced:f.saved.fenced,replicaLags:f.lag.replicas.map(({ordinal:R,lagMs:P})=>({ordinal:R,lagMs:Math.round(P)})),isSwitchingOver:f.
-    switchover.current!==void 0,isStopping:p.stopRequestedAt!==void 0||f.switchover.stopping!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:Es(
-    f),why:{...Object.fromEntries(y??[]),password:A,staleVotes:c.tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(R=>[R.of,R.
-    status]))},...c.tasks.renewal&&{certificate:c.tasks.renewal.status},passwords:c.tasks.passwordStates,settingChanges:v.settingChanges,needs:S,known:{...p,servers:Object.
-    fromEntries(p.servers),sentinels:Object.fromEntries(p.sentinels)},memory:f}}}}var Zk={reason:"GatewayDown",message:"the gateway, through which clients connect, \
-    is down."};function Tw(t,e){let{observed:n,memory:r,clock:s,tasks:o}=t,i=E(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?
-    Zk:void 0),{minReplicas:u}=n.plan;return{master:i?.role==="master"?{replicasInSync:tI(n,i),minReplicas:u,refusal:l}:void 0,isFenced:r.saved.fenced,replication:i?.
-    role==="master"?eI(n,r):void 0,workload:i&&o.workload?.history.status(s.now()),volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.now()-
-    c.since)/1e3},clockStep:a&&{ms:a.ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.
-    bytes,maxmemoryLoweredFrom:o.fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?
-    o.workload?.rejected.names:void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function eI(t,{lag:e,throttle:n}){return{
-    lagging:e.replicas.filter(({isLagging:r})=>r),limitMs:fs(t.plan),isThrottled:n!==void 0,serversWithoutAgent:qy(t,e),failoverObstacle:Zc(t,e)}}function tI({plan:t},{
-    replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=fs(t)).length}function Cw(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var nI=200,rI=er+100;function Lw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>iI(d,n.incarnation(),r),i=({request:d})=>cI(d,n.switchover()),a=()=>({
-    status:200,body:fy(n.status()),contentType:"application/json"});return im({port:t,host:Dt(e),certificate:s,signedPost:{[Ht]:o,[gg]:i},get:{[Ht]:o,"/livez":()=>zo(
-    n.livez()),"/startedz":()=>zo(n.startedz()),"/readyz":d=>sI(d,n),"/metrics":()=>n.refresh(nI).then(()=>am(n.metrics())),"/status":({query:d})=>d.has("refresh")?
-    n.refresh(rI).then(a):a()}})}function sI({query:t},e){let n=jl.find(r=>r===t.get("of"));return n?zo(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${jl.
-    join(", ")}, got '${t.get("of")??""}'`}}var oI=2e3;async function iI({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not ins\
-    pected its volume yet."};if(t.method==="POST")return aI(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,oI,t.socket),
-    Qo(s.status)}async function aI(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>Kr)return{status:413,body:`The request body must not exceed ${Kr}\
-     bytes.`};try{let{text:r,value:s}=await Qr(t);if(!dI(r,String(t.headers[Go]),n))return{status:401,body:"The signature is invalid. Sign the request body with the\
-     topology's password."};let o=hm(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...Qo(i),status:409}:{...Qo(i),status:i.phase==="promoting"?
-    202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function dI(t,e,{used:n="",accepted:r=n}){return[n,r].some(s=>Jl(e,qa(t,s)))}async function cI(t,e){
-    if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await Qr(t);return lI(n,String(t.headers[Go]),e)?Hs(e.settings.runDir,ld(r))?{status:202,
+    a full sync":void 0:`the replica has no link to its master ${s.master}`}function lI({plan:t,servers:e},{member:n}){let r=e.get(t.me)?.info;return!t.strict||r?.role!==
+    "replica"?void 0:r.isOnDisk===!1?"the replica has not written its data to disk yet":t.holdsReplies&&n.report?.replication?.lagging.includes(t.ordinal)?"the lag \
+    exceeds maxLag":void 0}function uI({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.contact!==
+    "answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>me?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===
+    ""?"the Sentinel reports no master":void 0}function pI(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return xn("the server is a replica");if(e.
+    saved.fenced)return xn("the master is isolated, and its writes are paused");if(gs(e.switchover))return xn("a switchover is in progress");if(e.member.isDeposed)return xn(
+    "another master is being elected");let s=L(t,n-me),o=O(r.sentinels.length);if(s.answered<o)return Jt(`${s.answered} of ${r.sentinels.length} Sentinels reply, an\
+    d ${o} are required`);if(s.master===void 0)return Jt("the Sentinels report two masters");if(s.master!==r.me)return xn(`the Sentinels report ${s.master} as maste\
+    r`);if(!(s.votes>=o))return Jt(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function fI(t,e,n){let{plan:r}=t,s=t.servers.get(
+    r.me)?.info;if(s?.role!=="replica")return xn("the server is the master");if(e.member.report?.replication?.lagging.includes(r.ordinal))return xn("the lag exceeds\
+     maxLag");let o=L(t,n-me).master;return o===s.master?void 0:Jt(`the replica replicates from ${s.master}, but the Sentinels report ${o} as master`)}function xn(t){
+    return{reason:t,certain:!0}}function Jt(t){return t===void 0?void 0:{reason:t,certain:!1}}var mI=3e4,hI={reason:"the pod does not accept clients yet",certain:!1};function Hw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
+    reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),l=c?t.realNow()-c.decidedAt:0;return l>mI?`no decision for ${Math.round(l/1e3)} s`:
+    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let l=a();if(!l)return{reason:d(),certain:!1};let u=Ww(c,l.observed,l.memory,t.now());if(c==="sentinel"&&!M(
+    l.observed))return u;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return u??(p?.isOpen===!1?hI:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
+    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,Bw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:l}=s;
+    if(!c)return Lw({unmet:l},e.reasons,t.realNow());let{observed:u,memory:p,decision:f,counters:m}=c,y={...Uw(c,r),unmet:l};return Cw({observed:u,memory:p,decision:f,
+    counters:m,clock:t,facts:y,waiting:e.reasons,now:t.now()})},status(){let c=a(),{unmet:l,isTestingSentinel:u}=s;if(!c)return{version:Gi,conditions:Ot({unmet:l}),
+    waiting:e.all()};let{observed:p,memory:f,decision:m}=c,{why:y,needs:S,waiting:w}=m??{},A=c.tasks.passwordRotation.status.text,b={...Uw(c,r),unmet:l};return{version:Gi,
+    conditions:Ot(b),isTestingSentinel:u,workload:b.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.driver.status,waiting:e.all(w),fenced:f.saved.
+    fenced,replicaLags:f.lag.replicas.map(({ordinal:E,lagMs:_})=>({ordinal:E,lagMs:Math.round(_)})),isSwitchingOver:f.switchover.current!==void 0,isStopping:p.stopRequestedAt!==
+    void 0||f.switchover.stopping!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:Es(f),why:{...Object.fromEntries(y??[]),password:A,
+    staleVotes:c.tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(E=>[E.of,E.status]))},...c.tasks.renewal&&{certificate:c.tasks.
+    renewal.status},passwords:c.tasks.passwordStates,settingChanges:b.settingChanges,needs:S,known:{...p,servers:Object.fromEntries(p.servers),sentinels:Object.fromEntries(
+    p.sentinels)},memory:f}}}}var yI={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function Uw(t,e){let{observed:n,memory:r,
+    clock:s,tasks:o}=t,i=R(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?yI:void 0),{minReplicas:u}=n.plan,p=t.gateway?.
+    refusedAt;return{master:i?.role==="master"?{replicasInSync:SI(n,i),minReplicas:u,refusal:l}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?gI(n,r):
+    void 0,workload:i&&o.workload?.history.status(s.now()),gatewayRefusedSecondsAgo:p===void 0?void 0:(s.now()-p)/1e3,volume:e?.last,certificate:o.renewal?.status,disk:{
+    ...d,stalledSeconds:c&&(s.now()-c.since)/1e3},clockStep:a&&{ms:a.ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.
+    status,containerMemory:o.memoryLimit?.bytes,maxmemoryLoweredFrom:o.fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role===
+    "replica"&&r.member.report?.skipped?o.workload?.rejected.names:void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function gI(t,{
+    lag:e,throttle:n}){return{lagging:e.replicas.filter(({isLagging:r})=>r),limitMs:fs(t.plan),isThrottled:n!==void 0,serversWithoutAgent:Jy(t,e),failoverObstacle:al(
+    t,e)}}function SI({plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=fs(t)).length}function Vw(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var vI=200,wI=er+100;function qw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>EI(d,n.incarnation(),r),i=({request:d})=>xI(d,n.switchover()),a=()=>({
+    status:200,body:wy(n.status()),contentType:"application/json"});return ym({port:t,host:Lt(e),certificate:s,signedPost:{[Vt]:o,[Ag]:i},get:{[Vt]:o,"/livez":()=>ei(
+    n.livez()),"/startedz":()=>ei(n.startedz()),"/readyz":d=>bI(d,n),"/metrics":()=>n.refresh(vI).then(()=>gm(n.metrics())),"/status":({query:d})=>d.has("refresh")?
+    n.refresh(wI).then(a):a()}})}function bI({query:t},e){let n=Gl.find(r=>r===t.get("of"));return n?ei(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Gl.
+    join(", ")}, got '${t.get("of")??""}'`}}var RI=2e3;async function EI({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not ins\
+    pected its volume yet."};if(t.method==="POST")return AI(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,RI,t.socket),
+    ti(s.status)}async function AI(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>Yr)return{status:413,body:`The request body must not exceed ${Yr}\
+     bytes.`};try{let{text:r,value:s}=await zr(t);if(!MI(r,String(t.headers[zo]),n))return{status:401,body:"The signature is invalid. Sign the request body with the\
+     internal password."};let o=Mm(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...ti(i),status:409}:{...ti(i),status:i.phase==="promoting"?202:
+    200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function MI(t,e,{used:n,accepted:r=n}){return[n,r].some(s=>su(e,Xa(t,s)))}async function xI(t,e){
+    if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await zr(t);return OI(n,String(t.headers[zo]),e)?Hs(e.settings.runDir,gd(r))?{status:202,
     body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The signature is invalid. Check\
-     the Job's password. With ACL users, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function lI(t,e,{
-    settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??[];return[st(o),st(i),...d].some(l=>Jl(
-    e,zv(n.topology,t,l)))}var Qa=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){let{promise:s,resolve:o}=Cw(),i=()=>e()&&o();this.checks.
-    add(i),r.once("close",o),await xd(n,s),this.checks.delete(i)}recheck(){for(let e of this.checks)e()}};var Hw=require("node:fs"),Cs=require("node:path"),nd=require("node:timers/promises");var uI=50,Dw=2e3,pI=5e3;async function Fw(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&K(m.reply)?m.reply.map(Ae):[]).
+     the Job's password."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function OI(t,e,{settings:n,passwords:r,userPasswords:s}){
+    let{used:o,accepted:i=o}=r;return[st(o),st(i),...s.hashesOf(Vu)].some(d=>su(e,sw(n.topology,t,d)))}var td=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){
+    let{promise:s,resolve:o}=Vw(),i=()=>e()&&o();this.checks.add(i),r.once("close",o),await Id(n,s),this.checks.delete(i)}recheck(){for(let e of this.checks)e()}};var Zw=require("node:fs"),Ns=require("node:path"),id=require("node:timers/promises");var kI=50,Gw=2e3,PI=5e3;async function Yw(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&K(m.reply)?m.reply.map(Me):[]).
     map(S=>({sender:[S.get("ip"),S.get("port"),S.get("runid")].join(","),isMember:n.includes(S.get("runid")??""),ageMs:Number(S.get("last-hello-message"))})).filter(
-    ({isMember:S})=>S)},[s,o]=await Promise.all([t(["SENTINEL","MASTER",e]),r()]),[i]=o.toSorted((m,y)=>y.ageMs-m.ageMs);if(s.kind!=="reply"||!i)return;let{host:a,port:d}=dt(
+    ({isMember:S})=>S)},[s,o]=await Promise.all([t(["SENTINEL","MASTER",e]),r()]),[i]=o.toSorted((m,y)=>y.ageMs-m.ageMs);if(s.kind!=="reply"||!i)return;let{host:a,port:d}=at(
     s.reply).master,c=async()=>(await r()).find(({sender:m})=>m===i.sender)?.ageMs??Number.NaN,l=[i.sender,0,e,a,d,0].join(","),[u,p,f]=await Promise.all([c(),t(["P\
     UBLISH","__sentinel__:hello",l]),c()]);if(!Number.isNaN(u+f)){if(p.kind==="error"||p.kind==="denied")return{isAccepted:!1,reaction:`rejects the agent's hello me\
-    ssages (${p.message})`};if(!(p.kind!=="reply"||u<uI))return f<u?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var Ja=class{isIgnored=!1;behind;get isPending(){
-    return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<Dw?T(n.get(e.nearest),r-
-    Dw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
-    since>=pI}};var He=require("node:fs/promises"),ou=require("node:path");var fI=["EACCES","EPERM"];async function jw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=He.constants;for(let o of[...t,...e]){let i=await Ns((0,He.access)(o,t.includes(o)?n|
-    r|s:n)),a=fI.includes(i)?await(0,He.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}:${process.getgid?.()}`;return{path:o,owner:`${a.uid}\
-    :${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function $w(t){let[e,n]=[(0,ou.join)(t,".link-source"),(0,ou.join)(t,".link-target")],r=()=>Promise.allSettled(
-    [e,n].map(i=>(0,He.rm)(i,{force:!0})));await r();let o=await Ns((0,He.writeFile)(e,"",{mode:tt}))===void 0?await Ns((0,He.link)(e,n)):void 0;return await r(),kr(
-    {code:o})?o:void 0}function Ns(t){return t.then(()=>{},e=>e.code??e.message)}var td=require("node:fs/promises"),Ww=require("node:path"),Za=require("node:timers/promises");var mI=5e3,hI=2.5,yI=10,gI=250,SI=/^(owner|claim) (\S+\/\S+)\n$/,ed=class{constructor(e,n,r=mI){this.pod=n;this.pollMs=r;this.path=(0,Ww.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
-    let{conflict:e}=this;return e&&performance.now()-e.at<yI*this.pollMs?e.pod:void 0}async claim(e){if(await this.write("owner","wx")!=="EEXIST")return;let n=await this.
-    readSettled();if(!(n?.isOwner&&n.pod===this.pod)){if(n){if(e(n.pod),await this.write("claim")!==void 0)return;await(0,Za.setTimeout)(hI*this.pollMs);let r=await this.
+    ssages (${p.message})`};if(!(p.kind!=="reply"||u<kI))return f<u?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var nd=class{isIgnored=!1;behind;get isPending(){
+    return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<Gw?I(n.get(e.nearest),r-
+    Gw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
+    since>=PI}};var qe=require("node:fs/promises"),lu=require("node:path");var II=["EACCES","EPERM"];async function Kw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=qe.constants;for(let o of[...t,...e]){let i=await _s((0,qe.access)(o,t.includes(o)?n|
+    r|s:n)),a=II.includes(i)?await(0,qe.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}:${process.getgid?.()}`;return{path:o,owner:`${a.uid}\
+    :${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function Xw(t){let[e,n]=[(0,lu.join)(t,".link-source"),(0,lu.join)(t,".link-target")],r=()=>Promise.allSettled(
+    [e,n].map(i=>(0,qe.rm)(i,{force:!0})));await r();let o=await _s((0,qe.writeFile)(e,"",{mode:rt}))===void 0?await _s((0,qe.link)(e,n)):void 0;return await r(),kr(
+    {code:o})?o:void 0}function _s(t){return t.then(()=>{},e=>e.code??e.message)}var od=require("node:fs/promises"),zw=require("node:path"),rd=require("node:timers/promises");var TI=5e3,_I=2.5,NI=10,CI=250,LI=/^(owner|claim) (\S+\/\S+)\n$/,sd=class{constructor(e,n,r=TI){this.pod=n;this.pollMs=r;this.path=(0,zw.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
+    let{conflict:e}=this;return e&&performance.now()-e.at<NI*this.pollMs?e.pod:void 0}async claim(e){if(await this.write("owner","wx")!=="EEXIST")return;let n=await this.
+    readSettled();if(!(n?.isOwner&&n.pod===this.pod)){if(n){if(e(n.pod),await this.write("claim")!==void 0)return;await(0,rd.setTimeout)(_I*this.pollMs);let r=await this.
     readSettled();if(r&&r.pod!==this.pod)return r.pod}await this.write("owner")}}async defend(e){for(;!e?.aborted;){let n=await this.read();n&&n.pod!==this.pod&&(n.
-    isOwner&&(this.conflict={pod:n.pod,at:performance.now()}),await this.write("owner")),await(0,Za.setTimeout)(this.pollMs,void 0,{ref:!1})}}async read(){let[,e,n]=SI.
-    exec(await(0,td.readFile)(this.path,"utf8").catch(()=>""))??[];return n===void 0?void 0:{isOwner:e==="owner",pod:n}}async readSettled(){return await this.read()??
-    (0,Za.setTimeout)(gI).then(()=>this.read())}write(e,n="w"){return Ns((0,td.writeFile)(this.path,`${e} ${this.pod}
-    `,{flag:n,mode:432}))}};var Uw=1e3,iu=3,vI=200,wI=5e3,bI=["epoch","incarnation.json"],rd=class{constructor(e){this.settings=e;this.owner=new ed(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new Ja;found={};owner;isSentinelTested=!1;get unmet(){
+    isOwner&&(this.conflict={pod:n.pod,at:performance.now()}),await this.write("owner")),await(0,rd.setTimeout)(this.pollMs,void 0,{ref:!1})}}async read(){let[,e,n]=LI.
+    exec(await(0,od.readFile)(this.path,"utf8").catch(()=>""))??[];return n===void 0?void 0:{isOwner:e==="owner",pod:n}}async readSettled(){return await this.read()??
+    (0,rd.setTimeout)(CI).then(()=>this.read())}write(e,n="w"){return _s((0,od.writeFile)(this.path,`${e} ${this.pod}
+    `,{flag:n,mode:432}))}};var Qw=1e3,uu=3,DI=200,FI=5e3,jI=["epoch","incarnation.json"],ad=class{constructor(e){this.settings=e;this.owner=new sd(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new nd;found={};owner;isSentinelTested=!1;get unmet(){
     let n=this.parts.filter(s=>this.hasRunFile(`${s}.waiting`)).map(s=>`${s}.orders`).find(s=>!this.hasRunFile(s)),{hello:r=this.announcements.isIgnored?"does not a\
-    dopt the epoch that the agent announces":void 0}=this.found;return{otherOwner:this.owner.otherOwner,...this.found,hello:r,pipe:n&&(0,Cs.join)(this.settings.runDir,
+    dopt the epoch that the agent announces":void 0}=this.found;return{otherOwner:this.owner.otherOwner,...this.found,hello:r,pipe:n&&(0,Ns.join)(this.settings.runDir,
     n)}}get isTestingSentinel(){return this.announcements.isPending||!this.isSentinelTested&&this.hasRunFile("sentinel.running")}async awaitVolume(e){let{dataDir:n,
-    hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${Bw(u)}`,"error"),await(0,nd.setTimeout)(Uw)},i=this.parts.some(u=>this.
-    hasRunFile(`${u}.running`)),a=u=>(0,Cs.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,Cs.join)(n,"redis",ce)];for(;;){let u=await jw(d,bI.map(a));if(!u)break;await o(
-    {access:u})}this.found={};let c=u=>e.set("agent",`checking that ${u} no longer uses this volume`),l=i?void 0:await this.owner.claim(c);for(;l!==void 0;)await o(
-    {otherOwner:l});this.owner.defend(),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,sentinelPasswords:s}=e,o=new Ee(Er(e,n.nearest)),[i,a]=[0,
-    0];for(;i<iu;){let d=this.hasRunFile("sentinel.running")?await Fw(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=d.isAccepted?[i+1,0]:[0,a+1]),d?.
-    isAccepted===!1&&a===iu&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=iu?await(0,nd.setTimeout)(wI):await(0,nd.setTimeout)(this.hasRunFile(
-    "sentinel.running")?vI:Uw)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await $w(this.settings.dataDir);e!==
-    void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},xe(W(Bw(e)))}get parts(){let{hasServer:e,hasSentinel:n}=this.settings;return[...e?[
-    "redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,Hw.existsSync)((0,Cs.join)(this.settings.runDir,e))}};function Bw(t){return Sn({unmet:t})[0]?.message.replace(
-    /\.$/,"")??""}var Ls=require("node:net");var RI={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},EI=22,AI=3e5,MI=4,OI=511,sd=class{constructor(e){this.props=e;this.limits=
-    {...RI,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/MI)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
+    hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${Jw(u)}`,"error"),await(0,id.setTimeout)(Qw)},i=this.parts.some(u=>this.
+    hasRunFile(`${u}.running`)),a=u=>(0,Ns.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,Ns.join)(n,"redis",le)];for(;;){let u=await Kw(d,jI.map(a)),p=u||i?void 0:await Ha(
+    n);if(!u&&!p)break;await o({access:u,newerFormat:p})}this.found={};let c=u=>e.set("agent",`checking that ${u} no longer uses this volume`),l=i?void 0:await this.
+    owner.claim(c);for(;l!==void 0;)await o({otherOwner:l});this.owner.defend(),i||await Fv(n),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,passwords:s}=e,
+    o=new Ae(br(e,n.nearest)),[i,a]=[0,0];for(;i<uu;){let d=this.hasRunFile("sentinel.running")?await Yw(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=
+    d.isAccepted?[i+1,0]:[0,a+1]),d?.isAccepted===!1&&a===uu&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=uu?await(0,id.setTimeout)(FI):
+    await(0,id.setTimeout)(this.hasRunFile("sentinel.running")?DI:Qw)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await Xw(
+    this.settings.dataDir);e!==void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},Pe(W(Jw(e)))}get parts(){let{hasServer:e,hasSentinel:n}=this.
+    settings;return[...e?["redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,Zw.existsSync)((0,Ns.join)(this.settings.runDir,e))}};function Jw(t){return Ot({unmet:t})[0]?.
+    message.replace(/\.$/,"")??""}var Cs=require("node:net");var $I={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},WI=22,UI=3e5,BI=4,HI=511,dd=class{constructor(e){this.props=e;this.limits=
+    {...$I,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/BI)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,s=(0,Ls.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:AI},o=>this.admit(o));return s.maxConnections=this.
+    port:e,bind:n}=this.props,s=(0,Cs.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:UI},o=>this.admit(o));return s.maxConnections=this.
     limits.connections,this.server=s,new Promise(o=>{s.on("error",i=>{this.logError(i.message),!s.listening&&(this.server===s&&(this.server=void 0),o())}),s.listen(
-    {port:e,backlog:OI,host:Dt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(W(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
+    {port:e,backlog:HI,host:Lt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(W(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
     let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.pairs)n.destroy()}admit(e){let{inside:n}=this.
-    props,r=new au(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
+    props,r=new pu(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
     bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.engineListens()||!this.server||(this.
-    close(),await this.tryToOpen())}engineListens(){return this.probing??=xI(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function xI({host:t,
-    plain:e}){return new Promise(n=>{let r=(0,Ls.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
-    !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var au=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
+    close(),await this.tryToOpen())}engineListens(){return this.probing??=VI(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function VI({host:t,
+    plain:e}){return new Promise(n=>{let r=(0,Cs.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
+    !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var pu=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
     s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once("end",()=>{this.inner||this.
     destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){this.isDestroyed||(this.
     isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.ended())}route(e){clearTimeout(
-    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===EI?s:r,a=(0,Ls.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
+    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===WI?s:r,a=(0,Cs.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
     "error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on("data",d=>this.forward(
     a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.pause();let s=e.writableLength;
     if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||(this.bufferedBytes-=s,this.
     events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;(e.readableEnded?Promise.resolve():
     this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once("close",()=>clearTimeout(r)),e.
-    destroySoon()})}};var PI="usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]",Ze;async function kI(t){
-    let e=Au(process.env);if(t.length===0)return II(e);if(t[0]==="connect"){let n=await lv(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
-    `,()=>process.exit(0));return}if(t[0]==="switchover")return Ds(()=>Sw(e,t.slice(1)));if(t[0]==="recover")return Ds(()=>fw(e,t.slice(1)));if(t[0]==="cli-login")return Ds(
-    async()=>yv(e,t.slice(1)));if(t[0]==="test-password")return Ds(()=>pv(e,(0,Vw.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Ds(()=>Av(e,Number(t[1])||0));
-    if(t.join(" ")!=="status")throw new Error(`${PI}, got '${t.join(" ")}'`);process.stdout.write(await cr(e))}async function Ds(t){try{console.log(JSON.stringify(await t()))}catch(e){
-    console.error(e.message),process.exitCode=1}}async function II(t){mh(t,xe);let e=new Ka,n=new Xa(()=>e.realNow()),r=new Qa,s={hasNames:!1},o=[],i=t.hasServer&&t.
-    persistent?new di(t.dataDir):void 0,a=new rd(t),d=Nw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>Ze),c=()=>Ze?.context.
-    tlsStore?.secureContext;await Lw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new Ca(()=>iv(d.readyz));t.hasServer&&await l.serve(
-    t.rolePort,t.bind);let u=()=>Uh({settings:t,waiting:fr=>n.set("agent",fr)}),p=t.tls&&await u();p&&Vh(t,p),s.hasNames=!0;let f=await ru(t,t.passwordFile,"passwor\
-    ds",n),m=await Rw(t,f,n),y=await Ew(t,n),S=p??await u();await a.awaitVolume(n),n.clear("agent");let b=lh(t,S),A=vw(t,b),v=FS(t,S,b,Li(t.runDir)),R=fv(t,y,S),{usersDir:P,
-    passwordsDir:X}=t,k=P===void 0?void 0:new dr(X,P,ot(t)),ee=new Js(t,f,k);await pm(t.dataDir,xe),Ze=new _a({settings:t,plan:A,passwords:f,sentinelPasswords:m,tlsStore:y,
-    endpointOf:R,memberNames:v,accounts:ee,userPasswords:k,clock:e,log:xe,changed:()=>Ze?.changed()},n,()=>{r.recheck(),l.update(),Ze&&a.announcements.review(Ze.observed,
-    Ze.memory.announcement)}),xe(g("agent-started",{address:A.me,ordinal:A.ordinal,components:`${t.hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await Ze.
-    start(),t.hasSentinel&&a.testSentinel(Ze.context),o.push(...TI(t,Ze));for(let fr of o)fr.start();let xn=await Kh({settings:t},S);xe(g("addresses-changed",{names:Object.
-    keys(xn).join(","),to:Object.values(xn).join(",")})),process.exit(0)}function TI(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,
-    d={bind:n,staleMs:a,log:xe,stalled:()=>e.stalled()},c=(l,u)=>{let p=La(t,l);return p?[new sd({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};
-    return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function qw(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(`
-    `);xe(W(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await Ze?.stop(),process.exit(0)});process.on("uncaughtExce\
-    ption",qw);process.on("unhandledRejection",qw);kI(process.argv.slice(2)).catch(t=>{xe(W(t.message)),process.exit(1)});
+    destroySoon()})}};var qI="usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]",tt;async function GI(t){
+    let e=Pu(process.env);if(t.length===0)return YI(e);if(t[0]==="connect"){let n=await yv(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
+    `,()=>process.exit(0));return}if(t[0]==="switchover")return Ls(()=>xw(e,t.slice(1)));if(t[0]==="recover")return Ls(()=>bw(e,t.slice(1)));if(t[0]==="cli-login")return Ls(
+    async()=>Rv(e,t.slice(1)));if(t[0]==="test-password")return Ls(()=>Sv(e,(0,eb.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Ls(()=>Iv(e,Number(t[1])||0));
+    if(t.join(" ")!=="status")throw new Error(`${qI}, got '${t.join(" ")}'`);process.stdout.write(await dr(e))}async function Ls(t){try{console.log(JSON.stringify(await t()))}catch(e){
+    console.error(e.message),process.exitCode=1}}async function YI(t){bh(t,Pe);let e=new Ja,n=new Za(()=>e.realNow()),r=new td,s={hasNames:!1},o=[],i=t.hasServer&&t.
+    persistent?new li(t.dataDir):void 0,a=new ad(t),d=Hw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>tt),c=()=>tt?.context.
+    tlsStore?.secureContext;await qw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new Da(()=>fv(d.readyz));t.hasServer&&await l.serve(
+    t.rolePort,t.bind);let u=()=>Yh({settings:t,waiting:k=>n.set("agent",k)}),p=t.tls&&await u();p&&zh(t,p),s.hasNames=!0;let f=new ar(t.passwordsDir,Ft(t));await Iw(
+    f,n);let m=await Tw(t,n),y=await Nw(t,n),S=p??await u();await a.awaitVolume(n),n.clear("agent");let w=mh(t,S),A=Ow(t,w),b=VS(t,S,w,ji(t.runDir)),E=vv(t,y,S),_=new Js(
+    t,m,f);await Rm(t.dataDir,Pe),tt=new Ca({settings:t,plan:A,passwords:m,tlsStore:y,endpointOf:E,memberNames:b,accounts:_,userPasswords:f,clock:e,log:Pe,changed:()=>tt?.
+    changed()},n,()=>{r.recheck(),l.update(),tt&&a.announcements.review(tt.observed,tt.memory.announcement)}),Pe(g("agent-started",{address:A.me,ordinal:A.ordinal,components:`${t.
+    hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await tt.start(),t.hasSentinel&&a.testSentinel(tt.context),o.push(...KI(t,tt));for(let k of o)k.start();
+    let G=await ey({settings:t},S);Pe(g("addresses-changed",{names:Object.keys(G).join(","),to:Object.values(G).join(",")})),process.exit(0)}function KI(t,e){let{bind:n,
+    serverPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:Pe,stalled:()=>e.stalled()},c=(l,u)=>{let p=Fa(t,l);return p?[new dd(
+    {...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function tb(t){let{message:e,stack:n=""}=t instanceof
+    Error?t:new Error(String(t)),[,r=""]=n.split(`
+    `);Pe(W(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await tt?.stop(),process.exit(0)});process.on("uncaughtExce\
+    ption",tb);process.on("unhandledRejection",tb);GI(process.argv.slice(2)).catch(t=>{Pe(W(t.message)),process.exit(1)});
+immutable: true
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+  labels:
+    app.kubernetes.io/instance: application
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: application
+  name: application-gateway-a8b7397e
+data:
+  gateway.cjs: |
+    "use strict";var Ye=require("node:path");var qe=26381;var Ge=6380,H=6381;var Ke=8385;var Xe="relay.json",ze="redis.sock",Je="/drain",Qe="/heartbeat";var Ze=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var dt=require("node:events"),be=require("node:http");var ge=require("node:net"),tt=require("node:tls");function nt(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
+    t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function ve({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}function rt({user:r,
+    password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function st(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(r)}var Hn=1e4,
+    et=Buffer.allocUnsafe(64*1024);function Re({host:r,port:e,path:t,tls:n},s){let o=s&&{buffer:et,callback:c=>(s?.(et.subarray(0,c)),!0)},a={host:r,port:e,onread:o,
+    noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Hn};return t!==void 0?(0,ge.connect)({path:t,onread:o}):n?(0,tt.connect)({...a,...n}):(0,ge.connect)(a)}var Un=["E\
+    CONNRESET","ECONNABORTED","EPIPE"],Wn=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Vn=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function it(r,e){if(r instanceof AggregateError)return Yn(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"||t==="ENOENT"?{kind:"refused",message:n,
+    isNotListening:!0}:Un.includes(t)?{kind:"refused",message:n}:Vn.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function Yn(r,e){let t=r.
+    map(i=>i.message).join("; "),n=r.filter(({code:i=""})=>!Wn.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:
+    {kind:"silent",afterMs:e,message:t}}function ot(r,e,t){let n=new Map;r.on("connection",s=>{if(n.set(s,s.remoteAddress),s.once("close",()=>n.delete(s)),n.size<=e)return;let i=new Map;for(let[a,c]of n)
+    t(a)||i.set(c,[...i.get(c)??[],a]);let[o=s]=[...i.values()].sort((a,c)=>c.length-a.length)[0]??[];n.delete(o),o.destroy()})}var at=require("node:tls"),jn=22,qn=4e3;function ct(r,e,t){let n=setTimeout(()=>r.destroy(),qn).unref();r.on("error",()=>{}),r.once("data",s=>{clearTimeout(n),r.
+    pause().unshift(s);let i=s[0]===jn,o=i?new at.TLSSocket(r,{isServer:!0,secureContext:e}):r.resume();t(o,i)})}var Gn=128,U=5e3,Kn=15e3,Xn=8192,zn=/^(::ffff:)?127\.|^::1$/;async function lt(r){let e={maxHeaderSize:Xn,connectionsCheckingInterval:2*U},t=(0,be.createServer)(
+    e,async(n,s)=>{let[i="/",o]=(n.url??"/").split("?",2),a=await Qn(r,{path:i,query:new URLSearchParams(o),request:n,response:s});a&&Zn(s,a)});return r.certificate&&
+    Jn(t,r.certificate),ot(t,Gn,n=>n.timeout===0),t.headersTimeout=U,t.requestTimeout=U,t.timeout=U,await(0,dt.once)(t.listen({port:r.port,host:r.host}),"listening"),
+    t.on("error",()=>{}),t}function Jn(r,e){let[t]=r.listeners("connection"),n=s=>t?.call(r,s);r.removeAllListeners("connection").on("connection",s=>{let i=e();i?ct(
+    s,i,n):n(s)})}function Qn({get:r,signedPost:e={},post:t},n){let{method:s,socket:i}=n.request;if(s==="POST"&&Object.hasOwn(e,n.path))return i.setTimeout(Kn),e[n.
+    path]?.(n);if(s==="POST"&&t)return[i.remoteAddress,i.localAddress].every((c="")=>zn.test(c))?(i.setTimeout(0),t(n)):{status:403,body:"POST is only accepted from\
+     this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};let o=Object.hasOwn(r,n.path)?r[n.path]:void 0;return o?o(n):{status:404,body:`not found; \
+    try ${Object.keys(r).join(", ")}`}}function Zn(r,{status:e,body:t,contentType:n}){r.writeHead(e,{"Content-Type":n??"text/plain; charset=utf-8",Connection:"close"}),
+    r.end(t.endsWith(`
+    `)?t:`${t}
+    `)}function ut(r){return{status:r===void 0?200:503,body:r??"ok"}}function pt(r){return{status:200,body:r,contentType:"text/plain; version=0.0.4; charset=utf-8"}}function W(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
+    `)}}function T(r,e,t){return{name:r,type:"gauge",help:e,samples:typeof t=="number"?[[{},t]]:t??[]}}function w(r,e,t){return{...T(r,e,t),type:"counter"}}var V=class{buckets;count=0;sum=0;constructor(e){
+    this.buckets=e.map(t=>({bound:t,count:0}))}observe(e){this.count++,this.sum+=e;for(let t of this.buckets)e<=t.bound&&t.count++}family(e,t){let n=[...this.buckets.
+    map(({bound:s,count:i})=>[{le:String(s)},i,"_bucket"]),[{le:"+Inf"},this.count,"_bucket"],[{},this.sum,"_sum"],[{},this.count,"_count"]];return{name:e,type:"his\
+    togram",help:t,samples:n}}};function ft(r,e){return`${e.filter(({samples:n})=>n.length>0).flatMap(({name:n,type:s,help:i,samples:o})=>[`# HELP ${r}${n} ${i}`,`#\
+     TYPE ${r}${n} ${s}`,...o.map(([a,c,d=""])=>`${r}${n}${d}${er(a)} ${c}`)]).join(`
+    `)}
+    `}function er(r){let e=Object.entries(r).map(([t,n])=>`${t}="${tr(n)}"`);return e.length===0?"":`{${e.join(",")}}`}function tr(r){return r.replace(/\\/g,"\\\\").replace(
+    /"/g,'\\"').replace(/\n/g,"\\n")}var Ee=require("node:fs"),Ae=require("node:path");var nr="/etc/redis-sentinel/internal-auth",fi=`${nr}/password`,rr="/etc/redis-sentinel/auth",hi=`${rr}/password`,sr="/etc/redis-sentinel/sentinel-auth",mi=`${sr}\
+    /password`;var Se="/etc/redis-sentinel/program",yi=`${Se}/backup.cjs`,gi=`${Se}/mover.cjs`,vi=`${Se}/bridge.cjs`;var ht="certificate",ir="/run/redis-sentinel-exporter",Ri=`${ir}/passwords.json`,mt="sentinel.sock";var Y={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function or(r){let e;return()=>{let t=(0,Ee.readFileSync)((0,Ae.join)(r,ht),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,Ee.readFileSync)((0,Ae.join)(r,t,
+    s),"utf8");return e={folder:t,files:{cert:n(Y.cert),key:n(Y.key),ca:n(Y.ca)}},e.files}}function j(r,e){return{certificate:or(e),requiresClientCertificate:r.clients===
+    "required",acceptsPlainText:r.transition!==void 0}}var Pt=require("node:path");var yt=require("node:fs"),gt=require("node:net"),vt=require("node:path");function Te(r){return r.replace(/\.$/,"")}function Rt(r){try{let[e=[],t=[]]=(0,yt.readFileSync)(
+    ar(r),"utf8").split(`
+    `).map(s=>s.split(" ").filter(i=>(0,gt.isIP)(i)!==0));return e.length===r.servers.length&&t.length===r.sentinels.length?{servers:e,sentinels:t}:void 0}catch{return}}
+    function ar({runDir:r}){return(0,vt.join)(r,"located")}function bt(r,e){let t=(n,s)=>n.map((i,o)=>[Te(i),s[o]]);return new Map([...t(r.servers,e.servers),...t(r.
+    sentinels,e.sentinels)])}var Ct=require("node:events"),X=require("node:net");function St(r,e){let t=r+3*e;return{sentinel:t,server:t+1,read:t+2}}var cr={replyBytes:67108864,lineBytes:65536,depth:16},f=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Et=32,dr=64*1024,lr={"+":r=>r,"-":r=>({
+    error:r}),":":fr,"(":r=>r,",":hr,"#":r=>r==="t"?1:0,_:()=>null},ur=["$","!","="],pr={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},At=13,Tt=10,q=class{constructor(e,t=cr,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    allocUnsafe(1024);held=0;replyBytes=0;take(e){let t=0;for(;t<e.length;)t=this.bulk?this.takeBulk(e,t,this.bulk):this.takeLine(e,t)}takeLine(e,t){let n=e.indexOf(
+    Tt,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new f(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
+    0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==At)throw new f("a line does not end in CR LF");let c=String.
+    fromCharCode(i[o]),d=i.toString("utf8",o+1,a-2);return this.release(),this.parseLine(c,d),s}takeBulk(e,t,{type:n,length:s}){let i=Math.min(e.length,t+s+2-this.held),
+    o=this.held===0&&i-t===s+2;if(o||this.hold(e,t,i),!o&&this.held<s+2)return i;let[a,c]=o?[e,t]:[this.buffer,0];if(a[c+s]!==At||a[c+s+1]!==Tt)throw new f("a bulk \
+    string is longer than its declared length");let d=a.toString(this.encoding,c,c+s);return this.release(),this.bulk=void 0,this.add(n==="!"?{error:d}:n==="="?d.slice(
+    4):d),i}parseLine(e,t){let n=lr[e]?.(t),s=pr[e];if(n!==void 0)this.add(n);else if(ur.includes(e))this.startBulk(e,wt(t));else if(s)this.startList(s.kind,s.per*wt(
+    t));else throw new f(`${JSON.stringify((e+t).slice(0,40))} is not a Redis reply`)}startBulk(e,t){t<0?this.add(null):(this.count(t+2),this.bulk={type:e,length:t})}startList(e,t){
+    if(3*t>this.limits.replyBytes)throw new f(`a list of ${t} elements`);if(this.open.length>=this.limits.depth)throw new f(`lists nested more than ${this.limits.depth}\
+     deep`);if(e==="push"&&this.open.length>0)throw new f("a push message inside a reply");t<0?this.add(null):(this.count(Et),this.open.push({kind:e,items:[],left:t}),
+    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(Et),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
+    at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let t=this.open.at(-1);t?(t.items.push(e.items),t.left--):this.finish(e.
+    items,e.kind==="push")}}finish(e,t){this.replyBytes=0,this.emit(e,t)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new f(`a reply \
+    of over ${this.limits.replyBytes} bytes`)}hold(e,t,n){let s=this.held+n-t;if(s>this.buffer.length){let i=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.
+    buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>dr&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function fr(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new f(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function hr(r){
+    return/^[+-]?inf$/.test(r)?r.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(r)}function wt(r){if(!/^(-1|\d{1,15})$/.test(r))throw new f(
+    `'${r.slice(0,40)}' is not a length`);return Number(r)}var _t="$=!",mr="+-:_,#(",xt={"*":1,"~":1,">":1,"%":2},yr=/^(-1|\d{1,9})$/,gr=4,G=class{constructor(e){this.rewrite=e}rewrite;input="";position=0;missingValues=1;strings=[];get bufferedBytes(){
+    return this.input.length}push(e){this.input+=e;let t="";for(;this.readValue();)this.missingValues===0&&(t+=this.takeReply());return t}readValue(){let{input:e,position:t}=this,
+    n=e.indexOf(`\r
+    `,t);if(n<0)return!1;let s=e.charAt(t),i=mr.includes(s)?-1:vr(e.slice(t,n)),o=n+2;if(_t.includes(s)&&i>=0){if(e.length<o+i+2)return!1;let a=e.slice(o,o+i),c=s===
+    "="?a.slice(0,gr):"";o+=i+2,this.strings.push({start:t,end:o,type:s,format:c,value:a.slice(c.length)})}return this.missingValues+=(xt[s]??0)*Math.max(i,0)-1,this.
+    position=o,!0}takeReply(){let{input:e,position:t,strings:n}=this,s=this.rewrite(n.map(({value:a})=>a)),i="",o=0;for(let[a,{start:c,end:d,type:l,format:p,value:h}]of n.
+    entries()){if(s[a]===h)continue;let A=p+s[a];i+=`${e.slice(o,c)}${l}${A.length}\r
+    ${A}\r
+    `,o=d}return this.input=e.slice(t),this.position=0,this.missingValues=1,this.strings=[],i+e.slice(o,t)}};function vr(r){let[e,t]=[r.charAt(0),r.slice(1)];if((_t.
+    includes(e)||e in xt)&&yr.test(t))return Number(t);throw new f(`${JSON.stringify(r.slice(0,40))} is not RESP`)}var Rr=/^[\w.:-]*[.:][\w.:-]*$/,br=253,Sr=/^\d{1,5}$/,
+    Er=/^((?:master|primary)\d+:name=[^,\n]*,status=\w+,address=)([^,\n]+):(\d+)(?=,)/gm;function Ot(r,e){let t=[...r],[n=""]=r;return n==="message"||n==="pmessage"?
+    t[r.length-1]=Tr(r.at(-2),r.at(-1)??"",e):r.length===1&&n.startsWith("# ")?t[0]=n.replace(Er,(s,i,o,a)=>{let c=e({host:o,port:Number(a)},"master");return`${i}${c.
+    host}:${c.port}`}):r.length===2?v(t,0,1,"master",e):Ar(t,e),t}function Ar(r,e){for(let t=0;t<r.length;t+=2){if(r[t]==="master-host"&&r[t+2]==="master-port"&&v(r,
+    t+1,t+3,"master",e),r[t]!=="name"||r[t+2]!=="ip"||r[t+4]!=="port")continue;let n=kt(r[r.indexOf("flags",t+6)+1]?.split(",")??[]),s=n&&v(r,t+3,t+5,n,e);s&&n==="r\
+    eplica"&&(r[t+1]=ve(s))}}function Tr(r,e,t){let n=e.split(" ");if(r==="+switch-master")return v(n,1,2,"master",t),v(n,3,4,"master",t),n.join(" ");let s=kt(n.slice(
+    0,1)),i=s&&v(n,2,3,s,t);return i&&s==="replica"&&(n[1]=ve(i)),n[4]==="@"&&v(n,6,7,"master",t),n.join(" ")}function kt(r){return r.includes("master")||r.includes(
+    "primary")?"master":r.includes("slave")||r.includes("replica")?"replica":r.includes("sentinel")?"sentinel":void 0}function v(r,e,t,n,s){let[i="",o=""]=[r[e],r[t]];
+    if(i.length>br||!Rr.test(i)||!Sr.test(o))return;let a=s({host:i,port:Number(o)},n);return r[e]=a.host,r[t]=String(a.port),a}var wr={master:6379,replica:H,sentinel:26379},
+    xe=({host:r},e)=>({host:r,port:wr[e]});function Lt(r,e){let t=new Map([...bt(r,e)].map(([n,s])=>[s,n]));return({host:n,port:s},i)=>xe({host:t.get(n)??n,port:s},
+    i)}function Nt(r,e){return(t,n)=>{let s=e.map(({servers:l,sentinels:p})=>n==="sentinel"?p:l),i=Math.max(...s.map(l=>l.findIndex(p=>Te(p)===t.host)));if(i<0)return t;
+    let{sentinel:o,server:a,read:c}=St(r.firstPort,i),d={sentinel:o,master:a,replica:r.hasReadPorts?c:a};return{host:r.host,port:d[n]}}}var It=require("node:tls"),_=class{constructor(e,t,n){this.options=e;this.handshakeTimeoutMs=t;this.onSecure=n}options;handshakeTimeoutMs;onSecure;current;accept(e){
+    let t=this.options.certificate();this.current?.certificate!==t&&(this.current={certificate:t,server:this.serverFor(t)}),this.current.server.emit("connection",e)}serverFor(e){
+    let{requiresClientCertificate:t}=this.options,s={...{...e,minVersion:"TLSv1.2"},requestCert:t,rejectUnauthorized:!0,handshakeTimeout:this.handshakeTimeoutMs};return(0,It.createServer)(
+    s,this.onSecure).on("tlsClientError",(o,a)=>a.destroy())}};var _r=1e4,xr=50,Or=511,kr=3e5,Mt=8*1024*1024,Lr=22,K=class{constructor(e){this.options=e;let t={allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:kr};
+    this.server=(0,X.createServer)(t,n=>this.accept(n)),this.server.maxConnections=e.maxConnections,this.server.on("drop",()=>this.countLimit("connection-limit")),this.
+    terminator=e.tls&&new _(e.tls,this.greetingTimeoutMs,n=>this.connect(n.on("error",()=>n.destroy()),!0))}options;dropped={"connection-limit":0,"buffer-limit":0,error:0};server;terminator;sessions=new Set;bufferedBytes=0;get connections(){
+    return this.sessions.size}async listen(){let{port:e,host:t,maxConnections:n}=this.options;await(0,Ct.once)(this.server.listen({port:e,host:t,backlog:Math.max(n,
+    Or)}),"listening"),this.server.on("error",()=>this.dropped.error++)}close(){this.server.close();for(let e of this.sessions)this.end(e)}get greetingTimeoutMs(){return this.
+    options.greetingTimeoutMs??_r}accept(e){let t=setTimeout(()=>e.destroy(),this.greetingTimeoutMs);e.on("error",()=>e.destroy()).once("close",()=>clearTimeout(t)),
+    e.once("readable",()=>{clearTimeout(t);let n=e.read();if(n===null)return void e.destroy();e.unshift(n),this.closeOnError(e,()=>{this.terminator&&n[0]===Lr?this.
+    terminator.accept(e):this.options.tls?.acceptsPlainText===!1?e.destroy():this.connect(e,!1)})})}connect(e,t){if(e.destroyed)return;let n=(0,X.connect)(this.options.
+    sentinel),s=({code:i})=>{i==="EAGAIN"?setTimeout(()=>this.connect(e,t),xr):e.destroy()};n.once("error",s).once("connect",()=>{n.off("error",s).on("error",()=>n.
+    destroy()),e.destroyed||this.closeOnError(e,()=>this.forward(e,n,t)),e.destroyed&&n.destroy()})}forward(e,t,n){let s=this.options.addressMap(n),i=new G(a=>Ot(a,
+    s)),o={client:e,sentinel:t,rewriter:i,bufferedBytes:0};this.sessions.add(o),e.on("data",a=>{t.write(a),this.limitBuffers(o)}),t.on("data",a=>{this.closeOnError(
+    e,()=>e.write(i.push(a.toString("latin1")),"latin1")),this.limitBuffers(o)}),e.once("end",()=>t.end()),e.once("close",()=>this.end(o)),t.once("close",()=>{e.destroySoon();
+    let a=setTimeout(()=>e.destroy(),this.greetingTimeoutMs).unref();e.once("close",()=>clearTimeout(a))}),e.resume()}countLimit(e){this.dropped[e]++,this.options.onLimit?.(
+    e)}closeOnError(e,t){try{t()}catch{this.dropped.error++,e.destroy()}}limitBuffers(e){if(this.sessions.has(e)&&this.measure(e),!(this.bufferedBytes<=Mt)){for(let t of this.
+    sessions)this.measure(t);for(let t of[...this.sessions].sort((n,s)=>s.bufferedBytes-n.bufferedBytes)){if(this.bufferedBytes<=Mt)return;this.countLimit("buffer-l\
+    imit"),this.end(t)}}}measure(e){let t=e.client.writableLength+e.sentinel.writableLength+e.rewriter.bufferedBytes;this.bufferedBytes+=t-e.bufferedBytes,e.bufferedBytes=
+    t}end(e){this.sessions.delete(e)&&(this.bufferedBytes-=e.bufferedBytes,e.client.destroy(),e.sentinel.destroy())}};var Nr=1e3;async function Bt(r,e=W("gateway")){let{front:t,bind:n,runDir:s,holdsReplies:i}=r,o=new Map;if(!t)return o;let{external:a,members:c}=t,d={host:n,sentinel:{
+    path:(0,Pt.join)(s,mt)},tls:r.tls&&j(r.tls,s)},l=()=>{let h=Rt({...c,runDir:s});if(!h)throw new Error("The agent has not yet resolved the addresses of the membe\
+    rs.");return h},p=(h,A,$,me)=>{let ye=Ir(e,h,$);o.set(h,new K({...d,port:A,maxConnections:$,addressMap:me,onLimit:ye}))};return i&&p("internal",26379,t.maxConnections,
+    h=>h&&r.tls?.transition?Lt(c,l()):xe),a&&p("external",qe,a.maxConnections,()=>Nt({...a,hasReadPorts:i},[c,l()])),await Promise.all([...o.values()].map(h=>h.listen())),
+    o}function Ir(r,e,t){let n={"connection-limit":`Refused an ${e} client of Sentinel, because ${t} are connected. Raise the memory in resources.gateway and resour\
+    ces.sentinel.`,"buffer-limit":`Closed an ${e} client of Sentinel, because its unread data has filled the buffers.`},s=new Map;return i=>{let o=performance.now();
+    o-(s.get(i)??-1/0)<Nr||(s.set(i,o),r({event:`sentinel-${i}`,message:n[i]}))}}function Ft(r){return[...r.values()].reduce((e,{dropped:t})=>e+t["connection-limit"],
+    0)}function Dt(r){let e=[...r].map(([n,s])=>[{clients:n},s.connections]),t=[...r].flatMap(([n,s])=>Object.entries(s.dropped).map(([i,o])=>[{clients:n,reason:i},
+    o]));return[T("front_connections","Open client connections to Sentinel through the front (the gateway's Sentinel proxy).",e),w("front_dropped_connections_total",
+    "Client connections that the front (the gateway's Sentinel proxy) has closed, by reason.",t)]}var Cn=require("node:fs");function z(r){let e=0;for(let s of r){e+=16;for(let i of s)e+=16+Buffer.byteLength(i)}let t=Buffer.allocUnsafe(e),n=0;for(let s of r){n+=t.write(`*${s.length}\r
+    `,n,"latin1");for(let i of s)n+=t.write(`$${Buffer.byteLength(i)}\r
+    `,n,"latin1"),n+=typeof i=="string"?t.write(i,n):i.copy(t,n),n+=t.write(`\r
+    `,n,"latin1")}return t.subarray(0,n)}function $t(r){return`*${r.length}\r
+    ${r.map(e=>`$${Buffer.byteLength(e)}\r
+    ${e}\r
+    `).join("")}`}function x(r){return Array.isArray(r)}function Ht(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
+    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Ut(r){return r.kind!=="silent"?r.message:r.message??`n\
+    o reply within ${Math.round(r.afterMs)} ms`}var I=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
+    timeout=setTimeout(t,Math.min(e,this.ms))}};var Wt=["subscribe","psubscribe","ssubscribe"],Mr=["message","pmessage","smessage"],Cr=["CLIENT","REPLY","SKIP"],Pr=1e3,Br=1e4,R=class r{constructor(e,t){this.endpoint=
+    e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new q((n,s)=>this.receive(n,s),t.
+    limits,t.encoding),this.socket=Re(e,n=>this.take(n)),this.socket.on("error",n=>this.end(it(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
+    ed",message:"the connection was closed"})),t.idleTimeoutMs&&this.closeWhenIdle(t.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
+    now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,t={}){return new r(
+    e,t)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
+    replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,t,n){if(this.ended)return Promise.
+    resolve(this.ended);let s=this.pending[this.replied],i=this.pending.length-this.replied;if(s&&i>=(this.options.maxPending??Br)){let o=performance.now()-s.sentAt;
+    return Promise.resolve({kind:"silent",afterMs:o,message:`${i} commands without a reply`})}return n&&this.outbox.push(Cr,n),new Promise(o=>this.enqueue(e,o,t))}close(){
+    this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=Pr}=this.endpoint,n=rt(this.endpoint);this.connectTimer=new I(t,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&st(s.message);s.kind==="reply"||i?
+    this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
+    options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,t,n){
+    let s=performance.now(),i=Wt.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>Oe(o,{kind:"silent",
+    afterMs:performance.now()-s});o.timer=new I(n,a)}this.pending.push(o),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(Fr)?e.map($t).join(""):z(e)),this.
+    outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(t){if(!(t instanceof f))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.
+    ended)return;let n=x(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&Wt.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(x(e)&&(t||this.subscribed&&Mr.includes(String(n)))){this.options.onPush?.(e);return}let i=Dr(e);s&&2*++this.replied>=this.pending.length&&(this.
+    pending.splice(0,this.replied),this.replied=0),s?Oe(s,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
+    mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
+    if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Oe(t,e);this.settleReady(e),this.
+    settleClosed(e)}}};async function Vt(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=R.open({...r,connectTimeoutMs:s},{limits:n}),o=await i.send(e,t);return i.
+    close(),o}function Fr(r){return r.every(e=>typeof e=="string")}function Oe(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function Dr(r){
+    return typeof r!="object"||r===null||x(r)?{kind:"reply",reply:r}:{kind:Ht(r.error),message:r.error}}function Yt(r,e){return r.offset>e}function ke(r,e){return e===void 0||e!==r}function jt({replicas:r,fsynced:e},{peers:t,required:n},s,i){let o=r.filter(l=>l.state===
+    "online"&&Yt(l,s)),a=o.filter(({port:l})=>l!==0),c=t.filter(l=>a.some(({host:p})=>p===l)).length;if(c<n)return["WAIT",o.length+n-c];if(!i)return;let d=n+a.length-
+    c;return!e||e.locally&&e.replicas>=d?void 0:["WAITAOF",d]}function qt({previous:r},e,t){return r?.replicationId===e&&Yt(r,t)}var J=class{constructor(e){this.host=e}host;markerWaits=[];fsyncMs=0;startedAt=-1/0;hasReplies=!1;delayed=[];observeMarker(e){let{markerWaits:t}=this;t.push(Math.
+    min(e,250))>16&&t.shift();let n=t.filter(s=>s>=3).sort((s,i)=>i-s);this.fsyncMs=n[3]??0}replyHeld(){this.hasReplies=!0}submit(e){let{delayed:t}=this;if(t.length===
+    0&&this.isOpen)e();else if(t.push(e)===1){let n=Math.min(Math.ceil(5*this.fsyncMs),250);this.host.after(n,()=>this.delayed===t&&this.startGroup())}}startGroup(){
+    let{delayed:e}=this;this.delayed=[],this.hasReplies=!1,this.startedAt=this.host.now();for(let t of e)t()}get isOpen(){let{fsyncMs:e}=this;return!this.hasReplies||
+    e===0?!0:this.host.now()<this.startedAt+.75*e}};var Q=class{constructor(e){this.host=e}host;asked=new Set;states=new Map;ask(e,t,n){let{states:s}=this;for(let i of e)this.asked.has(i)||(this.asked.add(i),this.
+    host.askPeer(i,o=>{this.asked.delete(i),s.set(i,$r(o,t)),typeof o=="object"&&o.role==="master"&&o.replicationId!==t.replicationId&&n(i,o)}))}reset(){(this.states.
+    size>0||this.asked.size>0)&&(this.states=new Map)}haveMajority(e,...t){return 2*e.filter(s=>t.includes(this.states.get(s)??"here")).length>e.length+1}};function $r(r,{
+    replicationId:e}){return r==="down"?"down":typeof r=="string"||r.linkUp&&r.replicationId!==e?"away":"here"}var Z=3e4,Gt=250,Hr=10,Ur=25,Kt=1e3,Wr=2,Vr=3,Yr=32,Xt="NOREPLICAS Not enough good replicas to confirm a reply.",jr="READONLY You can't write against a read onl\
+    y replica. This port serves only the master's clients.",qr="MASTERDOWN This server is not the master, and is not connected to one.",zt="the server's role or rep\
+    lication ID has changed",ee=class{constructor(e){this.host=e;this.groups=new J(e),this.peers=new Q(e)}host;sessions=new Set;tenure;access={peers:[],required:1/0,
+    timeoutMs:0};batches=[];openBatch;orphans;confirmation;link;spareLink;nextMarker;confirmedVersion;writesInARow=0;groups;isScheduled=!1;isWatching=!1;awaitsReply=!1;lacksReplicas=!1;lastTicket=0;peers;drains=[];suspension;prepare(){
+    this.link?.isClosed!==!1&&this.collect()}accept(e){this.collect().clients.push(e)}submit(e){this.watch(),this.groups.submit(()=>{this.awaitsReply=!0,e()})}hold(e,t){
+    if(!this.sessions.has(e))return 1/0;this.awaitsReply=!1;let{replies:n,ticket:s}=this.collect();return n.push({session:e,release:t}),this.tenure?.role==="master"&&
+    this.groups.replyHeld(),s}ended(e){this.sessions.delete(e)}drain(e){this.suspend(2*Kt),this.groups.startGroup(),this.drains.push(e),this.collect()}close(){this.
+    fail("server-unavailable","the gateway is stopping"),this.orphans?.close()}collect(){return this.openBatch?this.openBatch:(this.openBatch={ticket:++this.lastTicket,
+    since:this.host.now(),replies:[],clients:[]},this.batches.push(this.openBatch),this.schedule(),this.watch(),this.openBatch)}schedule(){this.isScheduled||(this.isScheduled=
+    !0,this.host.defer(()=>{this.isScheduled=!1;try{this.confirmation?this.markAhead():this.batches.length>0?this.confirm():this.drains.length>0&&this.finishDrain()}catch(e){
+    this.fail("server-unavailable",e.message)}}))}openLink(){return this.link?.isClosed===!1?this.link:(this.tenure?.role==="replica"&&this.endTenure("server-unavai\
+    lable","the server closed the connection"),this.access=this.host.access(),this.confirmedVersion=void 0,this.link=this.host.connect(),this.link)}confirm(){let e=this.
+    openLink(),{nextMarker:t,spareLink:n}=this;if(this.nextMarker=void 0,this.tenure?.role!=="master"){let s=this.batches.length;this.confirmation={},this.openBatch=
+    void 0,e.info(this.ifSameTenure(this.confirmation,i=>this.checkRole(i,s)),!1)}else t&&n?.isClosed===!1?([this.link,this.spareLink]=[n,e],this.waitForMajority(n,
+    t)):this.waitForMajority(e,this.mark(e,this.tenure,!0))}markAhead(){let{tenure:e,openBatch:t,nextMarker:n}=this;e?.role!=="master"||!t?.replies.length||n?.isPublished===
+    !1||(this.spareLink?.isClosed!==!1&&(this.spareLink=this.host.connect()),this.nextMarker=this.mark(this.spareLink,e,this.writesInARow%Yr<Vr))}mark(e,t,n){let s=this.
+    host.now(),i={batch:this.batches.at(-1),offset:1/0,isPublished:!1};this.openBatch=void 0;let o=a=>{this.nextMarker===i&&(this.nextMarker=void 0),this.confirmation===
+    i&&this.retryOrFail(a)};return e.info(a=>{"kind"in a?o(a):Jt(t,a)?(i.offset=a.offset,i.fileVersion=a.fileVersion,i.batch.offset??=a.offset,this.groups.observeMarker(
+    ke(this.confirmedVersion,a.fileVersion)?this.host.now()-s:0)):this.tenure===t&&this.endTenure("role-changed",zt)},n),e.publish(a=>{i.isPublished=!a,a?o(a):this.
+    openBatch&&this.schedule()}),i}waitForMajority(e,t){let{access:n}=this,s=()=>ke(this.confirmedVersion,t.fileVersion),i=(o,a)=>{let c=l=>{let p=jt(l,n,t.offset,s());
+    if(!p)return this.writesInARow=s()?this.writesInARow+1:0,this.confirmedVersion=t.fileVersion,this.release(l,this.batches.indexOf(t.batch)+1);this.lacksReplicas=
+    Gr(l,n)<n.required,i(...p)},d=t.offset===1/0?this.writesInARow>=Wr:s();e.wait(o,a,this.ifSameTenure(t,c),d)};this.confirmation=t,i("WAIT",n.required),this.markAhead()}ifSameTenure(e,t){
+    return n=>{this.confirmation===e&&("kind"in n?this.retryOrFail(n):!this.tenure||Jt(this.tenure,n)?t(n):this.endTenure("role-changed",zt))}}checkRole(e,t){this.tenure??=
+    e,e.role==="master"?this.confirmAgain():e.linkUp?this.release(e,t):this.fail("server-unavailable","this replica is not connected to a master")}confirmAgain(){this.
+    confirmation=void 0,this.schedule()}release(e,t){let n=this.batches.splice(0,t);this.peers.reset(),this.lacksReplicas=!1,e.role==="master"?(this.host.report.confirmed(
+    (this.host.now()-n[0].since)/1e3),this.releaseOrphans(e)):this.suspension&&this.suspend(0),this.batches.every(({replies:s})=>s.length===0)&&this.groups.startGroup();
+    for(let{replies:s,clients:i,ticket:o}of n){for(let{release:a}of s)a(o);for(let a of i)this.admit(a,e);s.length>0&&this.drains.length>0&&this.suspension&&this.collect()}
+    this.confirmAgain()}admit(e,{role:t}){if(e.port==="master"&&t!=="master"){this.refuse([e],"not-master","a client connected to the master-only port, but this ser\
+    ver is a replica",jr);return}let n=e.admit();n&&(this.sessions.add(n),this.suspension&&n.suspend(!0),n.start())}refuse(e,t,n,s){for(let i of e)i.refuse(s);this.
+    host.report.closed(t,e.length,n)}takeClients(){return this.batches.flatMap(({clients:e})=>e.splice(0))}retryOrFail(e){let{tenure:t}=this;if(e.kind==="busy"||e.kind===
+    "silent"){if(t)for(let s of this.takeClients())this.admit(s,t)}else if(e.kind==="refused"&&!e.isNotListening&&t?.role==="master")this.refuse(this.takeClients(),
+    "server-unavailable",e.message);else{this.fail("server-unavailable",Ut(e));return}let n={};this.confirmation=n,this.host.after(Hr,()=>this.confirmation===n&&this.
+    confirmAgain())}fail(e,t){this.endTenure(e,t),this.refuse(this.takeClients(),e,t,e==="unconfirmed"?Xt:qr),this.batches=[],this.openBatch=void 0}endTenure(e,t){let{
+    tenure:n,host:s}=this,i=this.batches.map(d=>({...d,replies:d.replies.splice(0)})),o=e==="unconfirmed"?[]:Qt(i,()=>!0),a=new Set(o.flatMap(({replies:d})=>d.map(({
+    session:l})=>l))),c=d=>s.report.closed(e,d.filter(l=>l.close()).length,t);if(c([...this.sessions].filter(d=>!a.has(d))),this.sessions.clear(),this.groups.startGroup(),
+    this.awaitsReply=!1,this.tenure=void 0,this.peers.reset(),this.lacksReplicas=!1,this.link?.close(),this.spareLink?.close(),this.nextMarker=void 0,this.confirmAgain(),
+    !(!n||a.size===0)){for(let d of a)d.suspend(!0);this.orphans?.close(),this.orphans={tenure:n,batches:o,close:()=>{this.orphans=void 0,c([...a])}},this.pollForOrphans(
+    this.orphans,s.now()+this.access.timeoutMs)}}pollForOrphans(e,t){this.host.after(Ur,()=>{this.orphans===e&&this.host.now()>=t&&e.close(),this.orphans===e&&(this.
+    findNewMaster(e.tenure),this.collect(),this.pollForOrphans(e,t))})}findNewMaster(e){this.peers.ask(this.access.peers,e,(t,n)=>{this.tenure===e&&this.fail("role-\
+    changed",`${t} has become the master`),this.orphans?.tenure===e&&this.releaseOrphans(n)})}releaseOrphans(e){if(!this.orphans)return;let{tenure:t,batches:n,close:s}=this.
+    orphans,i=Qt(n,o=>qt(e,t.replicationId,o));for(let{replies:o,ticket:a}of i)for(let{release:c}of o)c(a);s()}watch(){this.isWatching||(this.isWatching=!0,this.host.
+    after(Gt,()=>{this.isWatching=!1,this.awaitsReply&&this.batches.length===0&&(this.awaitsReply=!1,this.collect());let[e]=this.batches;if(!e)return;let t=this.host.
+    now()-e.since,{tenure:n}=this;n?.role==="master"?this.watchMaster(n,t):t>=Z&&this.fail("server-unavailable",`the server stalled for ${Z} ms`),this.watch()}))}watchMaster(e,t){
+    let{peers:n,timeoutMs:s}=this.access;if(t>=Gt&&this.findNewMaster(e),t<s)return;if(this.peers.haveMajority(n,"away")){this.fail("unconfirmed",`this master has b\
+    een cut off from most servers for ${s} ms`);return}this.lacksReplicas&&this.refuseReads(e);let i=this.batches.find(({replies:o})=>o.length>0)?.since??1/0;this.host.
+    now()-i>=Z&&this.peers.haveMajority(n,"away","down")&&this.fail("unconfirmed",`most servers have been down for ${Z} ms`)}refuseReads(e){let t=new Set(this.batches.
+    flatMap(({replies:i})=>i.map(({session:o})=>o))),n=new Set([...t].filter(i=>i.refuseReads(Xt)));for(let i of this.batches)i.replies=i.replies.filter(({session:o})=>!n.
+    has(o));for(let i of this.takeClients())this.admit(i,e);let s=[this.batches[0],this.openBatch,this.nextMarker?.batch,this.confirmation?.batch];this.batches=this.
+    batches.filter(i=>i.replies.length>0||s.includes(i))}finishDrain(){this.suspension&&this.suspend(Kt);for(let e of this.drains.splice(0))e()}suspend(e){let t=e>0?
+    {}:void 0;this.suspension=t;for(let n of this.sessions)n.suspend(e>0);t&&this.host.after(e,()=>this.suspension===t&&this.suspend(0))}};function Gr({replicas:r},{
+    peers:e}){return r.filter(({host:t,state:n})=>n==="online"&&e.includes(t)).length}function Jt(r,e){return r.role===e.role&&r.replicationId===e.replicationId}function Qt(r,e){
+    return r.slice(0,r.map(({offset:t})=>t!==void 0&&e(t)).lastIndexOf(!0)+1)}var tn=require("node:events"),nn=require("node:net");var M=require("node:events"),O=require("node:net"),Le=require("node:tls");function Ne(r){return r instanceof Le.TLSSocket?-1:Reflect.get(r,"_handle").fd}function Zt(r){
+    return r instanceof Le.TLSSocket?Reflect.get(r,"_parent"):r}function Ie(r,e){let t={handle:Reflect.get(r,"_handle"),onread:e,allowHalfOpen:!0};return Reflect.set(
+    r,"_handle",null),new O.Socket(t).once("close",()=>r.destroy())}async function en(r){let e=(0,O.createServer)({pauseOnConnect:!0}).listen(0,r);await(0,M.once)(e,
+    "listening");let t=(0,O.connect)(e.address().port,r).end("?"),[[n]]=await Promise.all([(0,M.once)(e,"connection"),(0,M.once)(t,"finish")]);try{await Kr(n)}catch(s){
+    throw new Error(`The relay cannot run on Node.js ${process.version}: ${s.message}. Use the default Node.js image.`)}finally{t.destroy(),e.close()}}async function Kr(r){
+    let e=Buffer.alloc(1),t=Ie(r,{buffer:e,callback:()=>!0});if(t.pending)throw new Error("a connection cannot be moved to another socket");if(!(Ne(t)>=0))throw new Error(
+    "a connection has no file descriptor");if(await(0,M.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var Xr=6e4,rn=1e4,zr=500,Jr=22;async function sn(r,{host:e,maxConnections:t,tls:n},s){let i=n&&new _(n,rn,d=>s(()=>d)),o=d=>{try{i?.accept(d)}catch{d.destroy()}},
+    c=(0,nn.createServer)({...{pauseOnConnect:!0,allowHalfOpen:!0,noDelay:!0},keepAlive:!0,keepAliveInitialDelay:Xr},d=>{d.on("error",()=>{}),n?n.acceptsPlainText?Qr(
+    d,l=>l===Jr?o(d):s(()=>d)):o(d):s(l=>Ie(d,l))});return c.maxConnections=t+zr,await(0,tn.once)(c.listen({host:e,port:r,backlog:c.maxConnections}),"listening"),c.
+    on("error",()=>{})}function Qr(r,e){let t=setTimeout(()=>r.destroy(),rn).unref();r.once("readable",()=>{clearTimeout(t);let n=r.read();if(n===null)return void r.
+    destroy();r.unshift(n),e(n[0])})}var Zr=1e3,te=class{constructor(e){this.log=e}log;latency=new V([25e-5,5e-4,.001,.0025,.005,.01,.025,.1,.5,2.5]);closedCounts=new Map;loggedAt=new Map;confirmed(e){
+    this.latency.observe(e)}closed(e,t,n){if(t===0)return;this.closedCounts.set(e,(this.closedCounts.get(e)??0)+t);let s=performance.now();s-(this.loggedAt.get(e)??
+    -1/0)<Zr||(this.loggedAt.set(e,s),this.log({event:"connections-closed",reason:e,message:`Closed client connections (${t}): ${n}.`}))}get refused(){return this.closedCounts.
+    get("connection-limit")??0}get metrics(){return[this.latency.family("relay_confirmation_seconds","Time that replies waited for the replicas to confirm them (the\
+     longest wait in each batch)."),w("relay_closed_connections_total","Client connections that the relay closed, by reason.",Ze.map(e=>[{reason:e},this.closedCounts.
+    get(e)??0]))]}};var dn=require("node:fs"),ln=require("node:path");var on="redis-sentinel:",vo=`${on}agent:mark`,an=`${on}agent:confirm`;var ts=1e3,un=["SPUBLISH",an,""],P=["INFO","replication"],ns=[...P,"persistence","cpu"],rs=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
+    cn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,ss=new RegExp(["rdb_changes_since_last_save:(\\d+)","rdb_last_save_time:(\\d+)","aof_enabled:1","ao\
+    f_rewrite_in_progress:0","aof_rewrite_scheduled:0","aof_rewrites:(\\d+)","aof_current_size:(\\d+)","aof_buffer_length:(\\d+)","used_cpu_sys_children:(\\S+)","us\
+    ed_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),ne=class{constructor(e,t){this.access=t;let n=["CLIENT","SETNAME","relay-confirm"];this.connection=R.open(re(
+    e,t),{setup:[["CLIENT","NO-EVICT","ON"],n]});let s=setInterval(()=>{this.connection.send(n)},ts).unref();this.connection.closed.then(()=>clearInterval(s))}access;connection;hasWaitAof=!0;hasTools=!0;get isClosed(){
+    return this.connection.state==="closed"}close(){this.connection.close()}info(e,t){this.connection.send(t?ns:P).then(n=>e(C(n,this.access)))}publish(e){this.connection.
+    send(un).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){let{connection:i}=this,o=[String(t),String(50)],a=i.send([e,...e==="WAITAOF"?["1"]:[],...o]);e==="W\
+    AIT"&&s&&this.hasWaitAof&&!this.hasTools&&i.send(["WAITAOF","1",...o]),Promise.all([a,this.hasWaitAof?i.send(["WAITAOF","0","0","0"]):void 0,i.send(P)]).then(([
+    c,d,l])=>n(c.kind==="reply"?this.resultOf(d,l):c))}resultOf(e,t){if(e?.kind==="error"&&e.message.startsWith("ERR unknown command")&&(this.hasWaitAof=!1),!e||!this.
+    hasWaitAof)return C(t,this.access);if(e.kind!=="reply")return e;let[n,s]=x(e.reply)?e.reply:[],i=C(t,this.access);return"kind"in i?i:(this.hasTools=i.replicas.some(
+    ({port:o})=>o===0),{...i,fsynced:{locally:n===1,replicas:Number(s)}})}};async function pn(r,e){let t;try{let n=e(),{timeoutMs:s}=n;t=R.open(is(r,n));let i=C(await t.
+    send(P,s),n);if("kind"in i)return i.kind==="silent"?"silent":"down";if(i.role!=="master")return i;let[o,a]=await Promise.all([["ECHO",""],P].map(d=>t?.send(d,s))),
+    c=o?.kind==="reply"&&a?C(a,n):void 0;return c&&!("kind"in c)?c:"unconfirmed"}catch{return"down"}finally{t?.close()}}async function fn(r,e,t){let n;try{let s=e();
+    if(n=R.open(re(r,s)),(await n.send(un)).kind!=="reply")return 0;let i=await n.send(t),o=i.kind==="reply"?Number([i.reply].flat().at(-1)):0;return o>=s.peers.length?
+    1/0:o}catch{return 0}finally{n?.close()}}function re(r,e){let{user:t,password:n,timeoutMs:s}=e??{};return{host:r,port:0,path:r,user:t,password:n,connectTimeoutMs:s}}
+    function is(r,{user:e,password:t,tlsDir:n,timeoutMs:s}){let i={...r,user:e,password:t,connectTimeoutMs:s};if(n===void 0)return i;let o=a=>(0,dn.readFileSync)((0,ln.join)(
+    n,a));return{...i,tls:{cert:o("tls.crt"),key:o("tls.key"),ca:o("ca.crt")}}}function C(r,{aliases:e}){if(r.kind!=="reply")return r;let t=String(r.reply),[,n,s="",
+    i,o="",a,c]=rs.exec(t)??[];return i?{role:n==="slave"?"replica":"master",replicationId:i,offset:Number(a),previous:{replicationId:o,offset:Number(c)-1},fileVersion:as(
+    t),linkUp:s.includes("master_link_status:up"),replicas:os(s,e)}:{kind:"error",message:"INFO has no replication section"}}function os(r,e){let t=[];for(let n=cn.
+    exec(r);n;n=cn.exec(r)){let[,s="",i,o="",a]=n;t.push({host:e?.[s]??s,port:Number(i),state:o,offset:Number(a)})}return t}function as(r){let e=ss.exec(r);if(!e)return;
+    let[,t,n,s,i,o,a,c]=e;return`${Number(i)+Number(o)} ${s} ${t} ${n} ${a} ${c}`}var Mn=require("node:net");var se=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];get isEmpty(){return this.entries.length===0}add(e,t,n=0){if(t===0&&this.
+    isEmpty){this.client.write(e);return}this.entries.push({bytes:e,ticket:t,reads:n}),this.bytes+=e.length,this.budget.used+=e.length}release(e){let{entries:t}=this,
+    n=0;for(;n<t.length&&t[n].ticket<=e;)n++;if(n===0)return;let s=n===1?t.shift().bytes:Buffer.concat(t.splice(0,n).map(cs));this.bytes-=s.length,this.budget.used-=
+    s.length,this.client.write(s)}refuseReads(e){let{entries:t}=this;if(t.some(({ticket:n,reads:s})=>n!==0&&s===0))return!1;this.clear();for(let{bytes:n,ticket:s,reads:i}of t)
+    this.client.write(s===0?n:Me(e,i));return!0}clear(){this.budget.used-=this.bytes,this.bytes=0,this.entries=[]}},cs=({bytes:r})=>r;function Me(r,e=1){return Buffer.
+    from(`-${r}\r
+    `.repeat(e))}var mn={lookup:["get mget getrange strlen exists ttl pttl type getbit hget hmget hgetall hexists hlen hkeys hvals hstrlen","lindex llen lrange scard sismember s\
+    mismember smembers xlen xrange xrevrange","zscore zmscore zcard zcount zrank zrevrank zrange zrangebyscore zrevrange zrevrangebyscore"],read:["echo time dbsize \
+    keys scan hscan sscan zscan randomkey dump expiretime pexpiretime bitcount bitpos lpos","srandmember sinter sunion sdiff geopos geodist geosearch sort_ro eval_r\
+    o evalsha_ro fcall_ro xpending xinfo"],update:["set setex psetex setnx mset msetnx del unlink incr decr incrby decrby append setbit pfadd publish","expire pexpi\
+    re expireat pexpireat persist hset hsetnx hmset hdel hincrby","lpush rpush ltrim lrem sadd srem zadd zrem zincrby xadd xack"],wait:["wait waitaof"],opaque:["sub\
+    scribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe reset debug"],other:[]},ds={control:["ping quit command config acl slowlog latency replicaof \
+    slaveof failover"],login:["auth hello select"],stateful:["readonly readwrite asking client"],discovery:["info role"],multi:["multi"],exec:["exec discard"],feed:[
+    "replconf psync sync monitor"]},hn="__sentinel__:hello",ls=/^(setinfo|getname|id|info|list|kill|pause|unpause|unblock|no-evict|help)$/i,us={set:r=>{for(let e=3;e<
+    r.count;e++)if(/^get/i.test(r.text(e)))return"other"},publish:r=>r.text(1)===hn?"control":void 0,subscribe:r=>r.count===2&&r.text(1)===hn?"feed":void 0,function:r=>/^(kill|stats)$/i.
+    test(r.text(1))?"control":void 0,script:r=>/^debug$/i.test(r.text(1))?"opaque":/^kill$/i.test(r.text(1))?"control":void 0,client:r=>{let e=r.text(1);return/^setname$/i.
+    test(e)?"login":/^(reply|tracking)$/i.test(e)?"opaque":ls.test(e)?"control":void 0}},yn=()=>({next:[],kind:"other",byArguments:void 0}),ps=r=>r>=65&&r<=90?r+32:
+    r,gn=yn();function vn(r){let e=gn;for(let t of Buffer.from(r))e=e.next[t]??=yn();return e}for(let[r,e]of Object.entries({...mn,...ds}))for(let t of e.flatMap(n=>n.
+    split(" ")))vn(t).kind=r;for(let[r,e]of Object.entries(us))vn(r).byArguments=e;function Ce(r){let{bytes:e,bounds:t}=r,n=gn;for(let s=t[0];n&&s<t[1];s++)n=n.next[ps(
+    e[s])];return n?n.byArguments?.(r)??n.kind:"other"}function Rn(r){return r in mn}function ie(r){return r==="lookup"||r==="read"}function B(r){return ie(r)||r===
+    "update"||r==="other"}function bn(r,{master:e,member:t},n){let s=(c,d)=>`${c}${d.length}\r
+    ${d}\r
+    `,[,i,o]=/^([$=])\d+\r\n(.*)\r\n$/s.exec(r)??[];if(i&&o){let c=o.replace(new RegExp(`^((?:master|tcp)_port:)${t}(?=\r)`,"gm"),`$1${e}`).replace(new RegExp(`^(sl\
+    ave\\d+:ip=[^,]*,port=)${e}(?=,)`,"gm"),`$1${n}`);return s(i,c)}let a=`\\$\\d+\r
+    [^\r]*\r
+    `;return r.replace(new RegExp(`^(\\*5\r
+    ${a}${a}:)${t}(?=\r)`),`$1${e}`).replace(new RegExp(`(\\*3\r
+    ${a})\\$\\d+\r
+    ${e}\r
+    `,"g"),(c,d)=>d+s("$",`${n}`))}var Sn="aUTH";var fs=/^(sentinel|agent)-/,oe=class{isMember=!1;credentials=[];protocol="2";database="0";isUnique=!1;cached;get setup(){let{credentials:e,protocol:t,database:n}=this;
+    if(this.cached||this.isUnique||!e)return this.cached;let s=[...e.length>0?[[Sn,...e]]:[],["HELLO",t,"SETNAME","relay-shared"],...n==="0"?[]:[["SELECT",n]]],i=z(
+    s.map(o=>o.map(a=>Buffer.from(a,"latin1"))));return this.cached={key:i.toString("latin1"),commands:i,count:s.length},this.cached}update([e="",...t],n){let s=e.toLowerCase();
+    this.cached=void 0,n&&s==="hello"&&(this.credentials=void 0),!n&&(s==="auth"?this.credentials=t.length===1?["default",...t]:t:s==="select"?this.database=t[0]:s===
+    "client"?this.isMember=fs.test(t[1]??""):this.hello(t))}makeUnique(){this.isUnique=!0,this.cached=void 0}hello([e=this.protocol,...t]){for(this.protocol=e;t.length>
+    0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[hs,ms,En]=[10,45,48],[Pe,An,Tn,ys,wn]=[1,2,3,4,5],_n=new Uint8Array(256).fill(Pe);for(let[r,e]of Object.entries({"$=!":An,"*~>":Tn,"%":ys,"|":wn}))for(let t of Buffer.
+    from(r))_n[t]=e;var g=class{missing=0;payload=0;shape=0;length=0;isNull=!1;get isAtBoundary(){return this.missing===0&&this.payload===0}next(e,t,n){for(let s=t;s<
+    n;){if(this.payload>0){let i=Math.min(this.payload,n-s);this.payload-=i,s+=i}else{if(this.shape===0&&this.startLine(e[s++]),s=this.readLine(e,s,n),s++===n)break;
+    this.endLine()}if(this.isAtBoundary)return s}return-1}startLine(e){this.missing||=1,this.shape=_n[e],this.length=0,this.isNull=!1}readLine(e,t,n){let s=t;for(;s<
+    n&&e[s]!==hs;s++){let i=e[s];i===ms?this.isNull=!0:i>=En&&this.shape!==Pe&&(this.length=10*this.length+i-En)}return s}endLine(){let{shape:e,length:t}=this;this.
+    shape=0,e!==wn&&this.missing--,!(e===Pe||this.isNull)&&(e===An?this.payload=t+2:this.missing+=e===Tn?t:2*t)}};var xn=require("node:fs");var F=Buffer.allocUnsafeSlow(64*1024),D=2048,gs=F.subarray(0,D),vs=1024*1024,Rs=1/8,bs=2048,Ss=16*1024,ae=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
+    return Math.min(vs,Math.floor((this.limit-this.used)*Rs))}},b=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;let i=s?F:gs;this.socket=t({buffer:()=>this.
+    reserved>0?F.subarray(0,this.reserved):i,callback:(o,a)=>(this.reserve(0),n.data(F,o),o===a.length&&!this.isPaused&&this.reserve(Math.min(e.allowance,F.length)),
+    !0)}),this.socket.on("data",o=>n.data(o,o.length)).on("error",()=>{}),this.socket.once("close",()=>this.reserve(0)).resume()}budget;handlers;socket;queued=0;isBroken=!1;descriptor;reserved=0;isPaused=!1;get isBlocked(){
+    return this.queued>Ss}pause(e){e!==this.isPaused&&(this.isPaused=e,e?this.socket.pause():this.socket.resume())}write(e,t=0,n=e.length){let{socket:s}=this;if(!s.
+    writable||this.isBroken)return;this.descriptor??=Ne(s);let i=t;if(this.descriptor>=0&&this.queued===0)try{i+=(0,xn.writeSync)(this.descriptor,e,t,n-t)}catch(a){
+    this.isBroken=a.code!=="EAGAIN"}if(i===n||this.isBroken)return;let o=Math.max(n-i,bs);this.queued+=o,this.budget.used+=o,s.write(e.subarray(i,n),()=>{this.queued-=
+    o,this.budget.used-=o,this.handlers.drained()})}reset(){this.queued>0&&!this.socket.destroyed&&Zt(this.socket).resetAndDestroy(),this.socket.destroy()}reserve(e){
+    let t=e>D?e:0;this.budget.used+=t-this.reserved,this.reserved=t}};function S(r,e,t){let n=Buffer.allocUnsafe(t-e);return r.copy(n,0,e,t),n}var[Es,Be]=[43,45],As=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
+    Ts=512,ws=4096;function Fe(r,e,t){return r[e]===Be&&t-e<Ts&&As.test(r.toString("latin1",e,t))}var ce=class{constructor(e){this.deliver=e}deliver;login=new oe;isTracking=!0;isInTransaction=!1;hasSucceeded=!1;runs=[];scanner=new g;unedited="";partStart=0;partHasData=!1;partReads=0;get awaitsReply(){
+    return this.runs.length>0}get isIdle(){return this.isTracking&&!this.awaitsReply&&!this.isInTransaction}expect(e,t,n){let{runs:s}=this;if((e==="opaque"||e==="fe\
+    ed"||s.length>=ws)&&(this.isTracking=!1),!this.isTracking)return;let i=s[s.length-1];i&&B(e)&&B(i.kind)?(i.count++,ie(e)||(i.kind="other")):s.push({kind:e,count:1,
+    args:t,edit:n})}receive(e,t){let{runs:n,scanner:s}=this,i=0;for(let o=n[0];o&&i<t;o=n[0]){let a=i,c=s.isAtBoundary,d=s.next(e,a,t);i=d<0?t:d,c&&this.observe(o,e[a]===
+    Be),d>=0&&--o.count===0&&n.shift(),o.edit?this.edit(o.edit,e,a,i):c&&d>=0?this.addReply(o.kind,e,a,d):this.addData()}i<t&&(this.isTracking=!1,this.hasSucceeded||=
+    e[i]!==Be,this.addData()),this.deliverPart(e,t),this.partStart=0}addReply(e,t,n,s){this.partHasData||=!this.isWithoutData(e,t,n,s),this.partReads+=ie(e)&&!this.
+    isInTransaction?1:-1/0}addData(){this.partHasData=!0,this.partReads=-1/0}deliverPart(e,t){let{partStart:n,partHasData:s,partReads:i}=this;t>n&&this.deliver(S(e,
+    n,t),s,Math.max(i,0)),this.partHasData=!1,this.partReads=0}edit(e,t,n,s){this.deliverPart(t,n),this.partStart=s,this.unedited+=t.toString("latin1",n,s),this.scanner.
+    isAtBoundary&&(this.deliver(Buffer.from(e(this.unedited),"latin1"),!0,0),this.unedited="")}observe({kind:e,args:t=[]},n){e==="login"&&!this.isInTransaction?this.
+    login.update(t,n):!n&&(e==="login"||e==="stateful")&&this.login.makeUnique(),!n&&(this.hasSucceeded=!0,(e==="multi"||e==="exec")&&(this.isInTransaction=e==="mul\
+    ti"))}isWithoutData(e,t,n,s){return t[n]!==Es?Fe(t,n,s):e==="control"?t.toString("latin1",n,s)===`+PONG\r
+    `:e==="multi"||this.isInTransaction&&t.toString("latin1",n,s)===`+QUEUED\r
+    `}};var[On,_s,kn,De,xs,Os]=[42,36,13,10,32,48],ks=9,Ls=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,E=-1,k=-2,de=class{bytes=Buffer.alloc(0);count=0;isInline=!1;minSize=0;bounds=[];header=0;scan(e,t){
+    if(this.bytes=e,this.count=0,this.minSize=e.length-t+1,this.isInline=e[t]!==On,this.isInline)return this.scanInline(t);let n=this.scanHeader(t,On),s=this.header;
+    if(n>=0&&s===0)return k;for(;n>=0&&this.count<s&&(n=this.scanHeader(n,_s),!(n<0));){let i=n+this.header;if(i+2>e.length)return this.minSize=i+2-t,E;if(e[i]!==kn||
+    e[i+1]!==De)return k;this.add(n,i),n=i+2}return n}text(e){return e<this.count?this.bytes.toString("latin1",this.bounds[2*e],this.bounds[2*e+1]):""}texts(){return Array.
+    from({length:this.count},(e,t)=>this.text(t))}add(e,t){this.bounds[2*this.count]=e,this.bounds[2*this.count+++1]=t}scanHeader(e,t){let{bytes:n}=this;if(e===n.length)
+    return E;if(n[e]!==t)return k;let s=e+1,i=0;for(;s<n.length&&n[s]!==kn;s++){let o=n[s]-Os,a=i===0&&s>e+1;if(o<0||o>9||a||s-e>ks)return k;i=10*i+o}return this.header=
+    i,s+2>n.length?E:s>e+1&&n[s+1]===De?s+2:k}scanInline(e){let{bytes:t}=this,n=t.indexOf(De,e);if(n<0)return E;if(!Ls.test(t.toString("latin1",e,n+1)))return k;for(let s=e,
+    i=e;i<=n;i++)t[i]>xs||(i>s&&this.add(s,i),s=i+1);return n+1}};var Ln=require("node:net");var He=1024,Ns=64*1024,Is=15*1024,Ms=32,Cs=8,Ps=64,Bs=45,le=class{constructor(e,t){this.path=e;this.budget=t}path;budget;commands=0;groups={lookup:new Map,update:new Map};count=0;send(e,t,n,s){
+    let i=this.groups[n].get(t.key);i||(i={connections:[],demand:0,lastSharer:void 0,isDenied:!1},this.groups[n].set(t.key,i));for(let o of i.connections)if(o.send(
+    e,s))return this.commands++,"sent";return i.isDenied?"denied":(i.lastSharer!==e&&++i.demand>=Ps&&this.open(i,t),i.lastSharer=e,"busy")}tick(){for(let e of Object.
+    values(this.groups))for(let[t,n]of e){for(let s of n.connections)s.closeIfIdle();n.demand=0,n.connections.length===0&&e.delete(t)}}open(e,t){let{connections:n}=e;
+    if(e.demand=0,this.count>=Ms||n.length>=Cs||n.some(({isReady:i})=>!i))return;let s=new $e(this.path,this.budget,t,i=>{this.count--,e.connections=e.connections.filter(
+    o=>o!==s),e.isDenied||=i,e.demand=-1/0});this.count++,n.push(s)}},$e=class{constructor(e,t,n,s){this.budget=t;this.setupReplies=n.count;let i={data:(o,a)=>this.
+    receive(o,a),drained:()=>{}};this.wire=new b(t,o=>(0,Ln.connect)({path:e,onread:o}),i,!0),this.wire.socket.once("connect",()=>this.wire.write(n.commands)),this.
+    wire.socket.once("close",()=>{s(this.isDenied);for(let o of this.sharers.splice(0))o.sharedReply(void 0)})}budget;wire;scanner=new g;setupReplies;isDenied=!1;wasUsed=!0;unsent=[];sharers=[];sizes=[];unansweredBytes=0;parts=[];replyBytes=0;get isReady(){
+    return this.setupReplies===0&&this.wire.socket.writable}send(e,t){return!this.isReady||this.unansweredBytes+t.length>Is?!1:(this.wasUsed=!0,this.sharers.push(e),
+    this.sizes.push(t.length),this.unansweredBytes+=t.length,this.unsent.push(t)===1&&setImmediate(this.flush),!0)}closeIfIdle(){!this.wasUsed&&this.sharers.length===
+    0&&this.wire.socket.destroy(),this.wasUsed=!1}flush=()=>{this.wire.write(Buffer.concat(this.unsent)),this.unsent=[]};receive(e,t){let{scanner:n,sharers:s}=this;
+    for(let i=0;i<t&&!this.wire.socket.destroyed;){let o=i,a=n.isAtBoundary,c=n.next(e,o,t);i=c<0?t:c,this.setupReplies>0?a&&e[o]===Bs?this.failSetup(e.toString("la\
+    tin1",o,i)):c>=0&&this.setupReplies--:s.length===0?this.wire.socket.destroy():(this.collect(e,o,i),c>=0&&this.finishReply())}}failSetup(e){this.isDenied=/^-(WRONGPASS|NOAUTH|NOPERM) /.
+    test(e),this.wire.socket.destroy()}collect(e,t,n){this.replyBytes+=n-t;let s=Math.max(He*2,Math.min(Ns,this.budget.allowance));this.replyBytes>s&&(this.parts=void 0),
+    this.parts?.push(S(e,t,n))}finishReply(){let{parts:e}=this,t=e?.length===1?e.pop():e&&Buffer.concat(e.splice(0));this.parts??=[],this.replyBytes=0,this.unansweredBytes-=
+    this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Fs=16,Ds=1e3,$s=4096,y=new de,ue=class{constructor(e,t){this.session=e;this.services=t;this.replies=new ce(e.deliver)}session;services;replies;sharedRequest;sharedKind="\
+    lookup";ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;get isWaiting(){return this.sharedRequest!==void 0||this.counting==="running"}tick(){this.ownCommands||=
+    1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Fs),0;let i=0;for(;i<e.length;)if(n.isAdmitted&&!s.
+    isTracking)i=e.length;else if(this.largeRequest)i=this.skipLargeRequest(this.largeRequest,e,i);else{let o=y.scan(e,i),a=this.forwardableKind(o,t);if(!a)break;if(i===
+    0&&o===e.length&&this.share(a,e))return o;this.expect(a),o>=0?i=o:this.largeRequest=new g}return i>0&&n.send(e,i),i}sharedReply(e){let{session:t,sharedKind:n}=this,
+    s=this.sharedRequest;this.sharedRequest=void 0,(!e||e.length>$s)&&(this.ownCommands=Ds),e?t.deliver(e,!Fe(e,0,e.length),n==="lookup"?1:0):n==="lookup"?(this.replies.
+    expect(n),t.send(s,s.length)):t.abort(),t.resume()}forwardableKind(e,t){if(e===E&&y.minSize<=t)return;let n=e>=0?Ce(y):Hs(e);if(this.session.isAdmitted)return n===
+    "wait"&&this.startsCounting()?void 0:n;if(!Rn(n))return n;this.session.requestAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:
+    (this.largeRequest=void 0,s)}share(e,t){let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||y.isInline||t.length>
+    He)return!1;let{setup:s}=n.login,i=s&&this.services.shared.send(this,s,e,t);return i==="denied"&&n.login.makeUnique(),i!=="sent"?!1:(this.sharedRequest=t,this.sharedKind=
+    e,e==="update"&&(this.replicasOfUpdates=0),!0)}startsCounting(){return this.replies.login.makeUnique(),this.replicasOfUpdates===1/0||this.counting==="done"?!1:(this.
+    counting="running",this.services.countReplicas(y.texts(),e=>{this.replicasOfUpdates=e,this.counting="done",this.session.resume()}),!0)}expect(e){let{replies:t}=this;
+    this.ownCommands>0&&this.ownCommands--,e==="feed"&&t.isIdle&&this.session.leave(),t.expect(e,e==="login"?y.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.
+    services;if(e==="discovery")return s=>bn(s,t,this.replies.login.isMember?t.master:t.read);if(e!=="wait")return;let n=this.replicasOfUpdates;return this.counting=
+    void 0,s=>s.replace(/(?<=:)\d+(?=\r\n$)/,i=>`${Math.min(Number(i),n)}`)}};function Hs(r){return r===E&&y.count>0&&B(Ce(y))?"other":"opaque"}function Nn(r){let e=0;
+    for(let t=0;t>=0&&t<r.length;)t=y.scan(r,t),t>=0&&e++;return Math.max(e,1)}var he=500,Us=5e3/he,Ws=1e4/he,Vs=64*1024,Ys=10,pe=Buffer.alloc(0),fe=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new b(n.budget,e,{data:(s,i)=>this.
+    receive(s,i),drained:()=>this.settle()}),this.outbox=new se(this.client,n.budget),this.router=new ue(this,n),this.server=this.dial(),this.client.socket.once("en\
+    d",()=>this.endRequests()).once("close",()=>this.endRequests())}port;services;admission="none";client;server;outbox;router;unread=pe;refusal;isSubmitted=!1;isSuspended=!1;requestsEnded=!1;repliesEnded=!1;isClosed=!1;ticks=0;lingeredTicks=0;get isAdmitted(){
+    return this.admission==="granted"}get hasLoggedIn(){return this.router.replies.hasSucceeded}requestAdmission(){this.admission==="none"&&(this.admission="request\
+    ed",this.services.relay.accept({port:this.port,admit:()=>this.isClosed?void 0:this,refuse:e=>e?this.refuse(e):void this.close()}))}start(){this.admission="grant\
+    ed",this.resume()}leave(){this.outbox.isEmpty&&(this.admission="none",this.services.relay.ended(this))}suspend(e){this.isSuspended=e,this.resume()}refuse(e){this.
+    refusal=e,this.settle()}refuseReads(e){let t=this.outbox.refuseReads(e);return this.settle(),t}abort(){this.server.socket.destroy(),this.repliesEnded=!0}close(){
+    return this.isClosed?!1:(this.isClosed=!0,this.outbox.clear(),this.setUnread(pe),this.server.socket.destroy(),this.services.relay.ended(this),this.client.pause(
+    !1),this.client.socket.end(),this.settle(),!0)}tick(){let{client:e,server:t}=this;this.router.tick(),++this.ticks===Ws&&!this.hasLoggedIn&&!this.isClosed&&this.
+    services.loginOverdue(this),e.queued>0&&!t.socket.connecting&&t.write(pe);let n=this.isClosed||e.queued>0&&(t.isBroken||this.repliesEnded);this.lingeredTicks=n?
+    this.lingeredTicks+1:0,!(this.lingeredTicks<Us)&&(e.queued>0&&this.services.stoppedReading(),this.close(),e.reset())}send(e,t){this.server.write(e,0,t)}deliver=(e,t,n)=>{
+    if(this.isClosed)return;let s=t&&this.isAdmitted?this.services.relay.hold(this,this.release):0;this.outbox.add(e,s,n)};resume(){this.unread.length>0&&!this.isSubmitted&&
+    (this.isSubmitted=!0,this.isAdmitted?this.services.relay.submit(this.forward):this.forward()),this.settle()}dial(){let{budget:e,path:t}=this.services,n=new b(e,
+    o=>(0,Mn.connect)({path:t,allowHalfOpen:!0,onread:o}),{data:(o,a)=>{this.router.replies.receive(o,a),this.settle()},drained:()=>this.resume()}),s=()=>{this.repliesEnded=
+    !0,this.settle()},i=()=>{this.isClosed||(this.server=this.dial())};return n.socket.once("connect",()=>this.resume()).once("end",s),n.socket.once("error",({code:o})=>o===
+    "EAGAIN"?setTimeout(i,Ys):s()),n}receive(e,t){if(this.isClosed)return;let{unread:n}=this;this.setUnread(n.length>0?Buffer.concat([n,e.subarray(0,t)]):S(e,0,t)),
+    this.resume()}setUnread(e){this.services.budget.used+=e.length-this.unread.length,this.unread=e}endRequests(){this.requestsEnded=!0,this.resume()}get canForward(){
+    let{server:e}=this;return!e.socket.pending&&!e.isBlocked&&!this.repliesEnded&&!this.isSuspended&&this.admission!=="requested"&&this.refusal===void 0}get maxUnread(){
+    return Math.max(D,Math.min(Vs,this.services.budget.allowance))}forward=()=>{if(this.isSubmitted=!1,this.canForward){let{unread:e}=this,t=this.router.route(e,this.
+    maxUnread);t>0&&!this.isClosed&&this.setUnread(t===e.length?pe:S(e,t,e.length))}this.settle()};release=e=>{this.outbox.release(e),this.settle()};settle(){let{client:e,
+    server:t,outbox:n,router:s,unread:i}=this;if(e.isBroken&&e.socket.destroy(),this.isClosed){e.socket.destroyed&&this.services.ended(this);return}let o=this.isSubmitted||
+    s.isWaiting||!this.canForward;e.pause(o&&i.length>0&&i.length>=this.maxUnread);let a=n.bytes+e.queued;t.pause(e.isBlocked||a>0&&a+D>this.services.budget.allowance),
+    this.refusal!==void 0&&!s.replies.awaitsReply?(n.add(Me(this.refusal,Nn(i)),0),this.close()):this.repliesEnded?n.isEmpty&&!s.isWaiting&&this.close():this.requestsEnded&&
+    (!o||i.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};async function Pn(r,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:i}=r;await en(r.host??"127.0.0.1");let o=new te(e),a=()=>JSON.parse((0,Cn.readFileSync)(
+    s,"utf8")),c=new ee({now:()=>performance.now(),after:(u,m)=>setTimeout(m,u).unref(),defer:setImmediate,access:a,connect:()=>new ne(t,a()),askPeer:(u,m)=>{pn({host:u,
+    port:n.read},a).then(m)},report:o}),d=new Set,l=new ae(r.bufferBytes),p=new le(t,l),h,A={relay:c,budget:l,path:t,ports:n,shared:p,countReplicas:(u,m)=>{fn(t,a,u).
+    then(m)},loginOverdue:async u=>{h??=Vt(re(t),["PING"]).then(m=>m.kind==="denied"&&m.message.startsWith("NOAUTH")),!(!await h||u.hasLoggedIn)&&(u.refuse("NOAUTH \
+    Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-reading",1,"the server dropped a clie\
+    nt that does not read its replies"),ended:u=>d.delete(u)},$=(u,m)=>{c.prepare();let je=new fe(u,m,A);if(d.add(je),d.size<=i)return;je.refuse("ERR max number of \
+    clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${i} clients. Raise resources.gateway.memory`)},me=await Promise.all(["master",
+    "read"].map(u=>sn(n[u],r,m=>$(m,u)))),ye=setInterval(()=>{h=void 0,p.tick();for(let u of d)u.tick()},he).unref();return{drain:()=>new Promise(u=>c.drain(u)),refused:()=>o.
+    refused,metrics:()=>[T("relay_connections","Open client connections.",d.size),T("relay_held_bytes","Bytes of buffered requests and replies.",l.used),w("relay_sh\
+    ared_commands_total","Commands that were sent on a server connection that several clients share.",p.commands),...o.metrics],close:()=>{clearInterval(ye);for(let u of me)
+    u.close();c.close();for(let u of d)u.close()}}}var Fn=require("node:net");var js={downAfter:L("DOWN_AFTER_MS",1,100),failoverTimeout:L("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:qs("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:L("WHE\
+    N_EMPTY_AFTER",1e3),whenAbandonedAfter:L("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},maxLag:L(
+    "MAX_LAG",1e3),flowControl:N("FLOW_CONTROL"),strict:N("STRICT"),holdsReplies:N("HOLDS_REPLIES"),syncsWrites:N("SYNCS_WRITES"),detectNodeLoss:N("DETECT_NODE_LOSS"),
+    switchOverOnSlowDisk:N("SWITCH_OVER_ON_SLOW_DISK"),grace:L("GRACE",1e3,1)};function L(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(r,t,864e5/e)*e}}function N(r){
+    return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function qs(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var fa=Object.
+    keys(js);var We=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Dn(r,e){let t=new Ve(r),n=e(t);if(t.problems.
+    length>0)throw new We(t.problems);return n}var Ve=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="\
+    a single non-empty line"){return this.checked(e,s=>t.test(s),n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){
+    let s=i=>/^\d{1,9}$/.test(i)&&Number(i)>=t&&Number(i)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){
+    return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?
+    void 0:t}hosts(e){let t=s=>Ue(s).length>0&&Ue(s).every(Gs),n=Ue(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.
+    push(`${e} must name at most ${99} hosts, got ${n.length}`),n}addresses(e,t){let n=i=>i.split(",").map(o=>nt(o.trim(),t)),s=this.checked(e,i=>n(i).every(Boolean),
+    "addresses 'host:port', separated by commas");return n(s).filter(i=>i!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.
+    push(`${e} must be ${n}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function Ue(r){return r.split(" ").filter(e=>e!=="")}function Gs(r){return(0,Fn.isIP)(
+    r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(r)}function $n(r){return Dn(r,e=>{let t=e.text("BIND"),n=e.oneOf("HOLDS_REPLIES",["yes","no"])==="yes";return{bind:t==="*"?void 0:t,runDir:e.path("RUN_DIR"),holdsReplies:n,
+    bufferBytes:n?e.number("RELAY_BUFFER_BYTES",1):0,relayConnections:n?e.number("RELAY_CONNECTIONS",1):0,tls:e.has("TLS_CLIENTS")?Ks(e):void 0,front:e.has("SENTINE\
+    LS")?Xs(e):void 0}})}function Ks(r){return{clients:r.oneOf("TLS_CLIENTS",["none","optional","required"]),transition:r.has("TLS_TRANSITION")?r.oneOf("TLS_TRANSIT\
+    ION",["accept","prefer"]):void 0}}function Xs(r){return{maxConnections:r.number("FRONT_CONNECTIONS",1),members:{servers:r.hosts("SERVERS"),sentinels:r.hosts("SE\
+    NTINELS")},external:r.has("EXTERNAL_HOST")?{host:r.text("EXTERNAL_HOST"),firstPort:r.port("EXTERNAL_FIRST_PORT"),maxConnections:r.number("EXTERNAL_CONNECTIONS",
+    1)}:void 0}}async function Qs(){process.once("SIGTERM",()=>process.exit(0));let r=$n(process.env),e=await Bt(r),t=r.holdsReplies?await Pn(ei(r),W("gateway")):void 0,n=()=>[
+    ...Dt(e),...t?.metrics()??[]],s=i=>t&&i.path===Je?t.drain().then(()=>({status:200,body:"drained"})):t&&i.path===Qe?Zs(i,()=>t.refused()+Ft(e)):{status:404,body:"\
+    not found"};await lt({port:Ke,host:r.bind,get:{"/livez":()=>ut(),"/metrics":()=>pt(ft("redis_sentinel_gateway_",n()))},post:s})}function Zs({response:r},e){let t=e(),
+    n=setInterval(()=>{r.write(e()>t?"!":"."),t=e()},1e3);r.once("close",()=>clearInterval(n)).write(".")}function ei(r){let{bind:e,runDir:t,bufferBytes:n,relayConnections:s,
+    tls:i}=r;return{serverSocket:(0,Ye.join)(t,ze),host:e,ports:{master:6379,read:H,member:Ge},accessFile:(0,Ye.join)(t,Xe),bufferBytes:n,maxConnections:s,tls:i&&j(
+    i,t)}}Qs().catch(r=>{console.error(r.message),process.exit(2)});
+immutable: true
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: application
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: application
+  name: application-internal-auth-b2f090bc
+data:
+  create-secret.cjs: |
+    "use strict";var I=require("node:crypto"),R=require("node:fs"),M=require("node:https"),D=require("node:stream/consumers");var v="argocd.argoproj.io/sync-options",_="argocd.argoproj.io/compare-options";function $(e={}){let t=(n,r)=>[...(e[n]?.split(",").map(o=>o.trim())??[]).filter(o=>o.split("=")[0]!==r.split("=")[0]),r].join(",");return{...e,[v]:t(v,"Prune=f\
+    alse"),[_]:t(_,"IgnoreExtraneous"),"kustomize.toolkit.fluxcd.io/prune":"disabled","helm.sh/resource-policy":"keep"}}var y="app.kubernetes.io/name",U="app.kubernetes.io/instance";var g="cdk8s-redis-sentinel/topology";var V={[y]:"redis-sentinel"};function N(e={}){return e[y]===V[y]?e[g]??e[U]:void 0}var m="cdk8s-redis-sentinel.owner";function P(e,t){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(e),r=n?.[1]??n?.[2],s=Number(n?.[3]??t);return r!==void 0&&s>=1&&s<=65535?{
+    host:r,port:s}:void 0}var Q=Buffer.allocUnsafe(64*1024);function C(e,t){return new Promise((n,r)=>{e.on("timeout",()=>e.destroy(new Error(`the request to ${e.host} timed out`))),e.on("error",r).on("response",n).end(t)})}function L(e,t=process.stdout){return n=>{t.write(`${JSON.stringify({time:new Date().toISOString(),program:e,...n})}
+    `)}}var k=require("node:net");var F={downAfter:c("DOWN_AFTER_MS",1,100),failoverTimeout:c("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Y("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:c("WHEN_\
+    EMPTY_AFTER",1e3),whenAbandonedAfter:c("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:e=>e,read:e=>e.number("MIN_REPLICAS",0,99)},maxLag:c(
+    "MAX_LAG",1e3),flowControl:d("FLOW_CONTROL"),strict:d("STRICT"),holdsReplies:d("HOLDS_REPLIES"),syncsWrites:d("SYNCS_WRITES"),detectNodeLoss:d("DETECT_NODE_LOSS"),
+    switchOverOnSlowDisk:d("SWITCH_OVER_ON_SLOW_DISK"),grace:c("GRACE",1e3,1)};function c(e,t,n=0){return{variable:e,write:r=>r/t,read:r=>r.number(e,n,864e5/t)*t}}function d(e){
+    return{variable:e,write:t=>t?"yes":"no",read:t=>t.oneOf(e,["yes","no"])==="yes"}}function Y(e,t){return{variable:e,write:n=>n,read:n=>n.oneOf(e,t)}}var le=Object.
+    keys(F);var b=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function H(e,t){let n=new h(e),r=t(n);if(n.problems.length>
+    0)throw new b(n.problems);return r}var h=class{constructor(t){this.environment=t}environment;problems=[];has(t){return this.environment[t]!==void 0}optional(t){return this.environment[t]}text(t,n=/^[^\r\n]+$/,r="\
+    a single non-empty line"){return this.checked(t,s=>n.test(s),r)}oneOf(t,n){let r=s=>n.includes(s);return this.checked(t,r,n.map(s=>`'${s}'`).join(" or "))}number(t,n,r=999999999){
+    let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(t,s,`a whole number from ${n} to ${r}`))}port(t){return this.number(t,1,65535)}path(t){
+    return this.text(t,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(t){let n=this.text(t,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
+    void 0:n}hosts(t){let n=s=>S(s).length>0&&S(s).every(q),r=S(this.checked(t,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
+    push(`${t} must name at most ${99} hosts, got ${r.length}`),r}addresses(t,n){let r=o=>o.split(",").map(i=>P(i.trim(),n)),s=this.checked(t,o=>r(o).every(Boolean),
+    "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(t,n,r){let s=this.environment[t];return s!==void 0&&n(s)?s:(this.problems.
+    push(`${t} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function S(e){return e.split(" ").filter(t=>t!=="")}function q(e){return(0,k.isIP)(
+    e)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(e)}var G=2e4,f=L("create-secret");function W(){return H(process.env,e=>({namespace:e.text("NAMESPACE"),name:e.text("SECRET_NAME"),keys:e.text("SECRET_KEY").split("\
+     "),length:e.number("PASSWORD_LENGTH",1),labels:e.text("LABELS"),account:e.path("ACCOUNT_DIR"),host:e.text("KUBERNETES_SERVICE_HOST"),port:e.port("KUBERNETES_SE\
+    RVICE_PORT")}))}async function K(){let e=W(),{namespace:t,name:n,keys:r,length:s}=e,o=JSON.parse(e.labels),i=o[g],a=`the Secret '${n}' in namespace '${t}'`,p={...Object.
+    fromEntries(r.map(l=>[l,z(s)])),[m]:i},u=await O(e,"POST",{apiVersion:"v1",kind:"Secret",metadata:{name:n,labels:o,annotations:$()},type:"Opaque",stringData:p});
+    if(u.status===201)return f({event:"created",message:`created ${a}`});T(u,409,`create the Secret '${n}'`);let j=T(await O(e,"GET"),200,`return the Secret '${n}'`),
+    {metadata:x,data:A={}}=JSON.parse(j);if(!Object.hasOwn(A,m)&&N(x.labels)!==i)throw new Error(`${a} was not generated for the topology '${i}'. Give the topology \
+    another name. Only if that Secret is meant for this topology, add the key '${m}' to it`);let E=Object.entries(p).filter(([l])=>!Object.hasOwn(A,l));if(E.length===
+    0)return f({event:"exists",message:`${a} exists, and was left unchanged`});let B={metadata:{resourceVersion:x.resourceVersion},stringData:Object.fromEntries(E)};
+    T(await O(e,"PATCH",B),200,`change the Secret '${n}'`),f({event:"extended",message:`added ${E.map(([l])=>l).join(", ")} to ${a}`})}async function O(e,t,n){let{host:r,
+    port:s,namespace:o,name:i,account:a}=e,p={host:r,port:s,path:`/api/v1/namespaces/${o}/secrets${t==="POST"?"":`/${i}`}`,method:t,ca:(0,R.readFileSync)(`${a}/ca.c\
+    rt`),headers:{authorization:`Bearer ${(0,R.readFileSync)(`${a}/token`,"utf8").trim()}`,"content-type":t==="PATCH"?"application/merge-patch+json":"application/js\
+    on"},timeout:G,agent:!1},u=await C((0,M.request)(p),n&&JSON.stringify(n));return{status:u.statusCode,body:await(0,D.text)(u)}}function T({status:e,body:t},n,r){
+    if(e!==n)throw new Error(`the Kubernetes API refused to ${r} (HTTP ${e}): ${J(t)}`);return t}function z(e){return(0,I.randomBytes)(e).toString("base64url").slice(
+    0,e)}function J(e){try{return String(JSON.parse(e).reason??"no reason given")}catch{return"the response is not JSON"}}K().catch(e=>{f({event:"failed",message:e.
+    message}),process.exitCode=1});
 immutable: true

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-config-6585436f
+  name: cache-config-6787d0c0
 data:
   launch.sh: |
     #!/bin/sh
@@ -194,8 +194,9 @@ data:
     <load-directives>
 
     requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
+    masteruser <replication-user>
     masterauth <replication-password>
 
     # Every server starts as a replica without a master, so an empty server cannot wipe the others.
@@ -203,10 +204,21 @@ data:
     replicaof <own-address> <closed-port>
     # Sentinel cannot promote this server until the agent raises the priority, after the first sync.
     replica-priority 0
+  sentinel-users.acl: |
+    user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
+    user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
+    user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
+    user cli:admin ~* &* +@all
+    user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
   sentinel.conf: |
     # The agent fills in the placeholders at each start. Passwords come from the mounted Secrets.
     bind <bind-addresses>
     port <port>
+    # If the pod has a gateway, it connects to this socket.
+    unixsocket <gateway-socket>
+    unixsocketperm 600
     dir <data-directory>
     sentinel myid <sentinel-id>
     sentinel announce-ip <own-address>
@@ -224,10 +236,12 @@ data:
     sentinel resolve-hostnames no
     sentinel deny-scripts-reconfig yes
 
-    requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in sentinel-users.acl, with hashes of their passwords. They replace requirepass, because Sentinel
+    # keeps this file on the volume.
     <acl-users>
+    sentinel sentinel-user <peer-user>
     sentinel sentinel-pass <peer-password>
+    sentinel auth-user mymaster <server-user>
     sentinel auth-pass mymaster <server-password>
 
     sentinel config-epoch mymaster <config-epoch>
@@ -267,6 +281,15 @@ data:
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
+  users.acl: |
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user replication -@all +ping +psync +sync +replconf
+    user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill +failover
+    user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
+    user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
+    user cli:admin ~* &* +@all
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -298,6 +321,15 @@ rules:
       - secrets
     verbs:
       - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - cache-auth
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -328,7 +360,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-auth-09a467c1
+  name: cache-auth-7bcbb66a
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -401,7 +433,150 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-auth-47b68310
+                  name: cache-auth-b2f090bc
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: cache
+  name: cache-internal-auth
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: cache
+  name: cache-internal-auth
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - secrets
+    verbs:
+      - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - cache-internal-auth
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: cache
+  name: cache-internal-auth
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: cache-internal-auth
+subjects:
+  - kind: ServiceAccount
+    name: cache-internal-auth
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: cache
+  name: cache-internal-auth-f3457367
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secret
+        app.kubernetes.io/instance: cache
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/topology: cache
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - node
+            - /etc/redis-sentinel/program/create-secret.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: SECRET_NAME
+              value: cache-internal-auth
+            - name: SECRET_KEY
+              value: password verification
+            - name: PASSWORD_LENGTH
+              value: "43"
+            - name: ACCOUNT_DIR
+              value: /var/run/secrets/kubernetes.io/serviceaccount
+            - name: LABELS
+              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"cache","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"cache"}'
+          image: docker.io/library/node:24.24.0-slim
+          name: create-secret
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/program
+              name: program
+              readOnly: true
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: cache-internal-auth
+      volumes:
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: cache-internal-auth-b2f090bc
 ---
 apiVersion: v1
 kind: Service
@@ -418,15 +593,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -435,6 +610,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -457,15 +644,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -474,6 +661,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -496,15 +695,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -513,6 +712,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -536,15 +747,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -553,6 +764,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -575,7 +798,7 @@ spec:
     - appProtocol: tcp
       name: sentinel
       port: 26379
-      targetPort: sentinel
+      targetPort: 26379
   selector:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: cache
@@ -609,21 +832,26 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-883a2967
-      ConfigMap/cache-agent-a98154c8
-      ConfigMap/cache-agent-a2e0631b
-      ConfigMap/cache-auth-47b68310
-      ConfigMap/cache-config-6585436f
-      ConfigMap/cache-verify-2d674fce
-      ConfigMap/cache-verify-cfc29315
-      Job.batch/cache-auth-09a467c1
-      Job.batch/cache-verify-ab54e549
+      ConfigMap/cache-agent-23ffbaf2
+      ConfigMap/cache-agent-843f07d7
+      ConfigMap/cache-agent-ebc156b8
+      ConfigMap/cache-auth-b2f090bc
+      ConfigMap/cache-config-6787d0c0
+      ConfigMap/cache-internal-auth-b2f090bc
+      ConfigMap/cache-verify-37513c7f
+      ConfigMap/cache-verify-b98cce0a
+      Job.batch/cache-auth-7bcbb66a
+      Job.batch/cache-internal-auth-f3457367
+      Job.batch/cache-verify-b9ffea7c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
       ServiceAccount/cache-auth
       Role.rbac.authorization.k8s.io/cache-auth
       RoleBinding.rbac.authorization.k8s.io/cache-auth
+      ServiceAccount/cache-internal-auth
+      Role.rbac.authorization.k8s.io/cache-internal-auth
+      RoleBinding.rbac.authorization.k8s.io/cache-internal-auth
       Service/cache-0
       Service/cache-1
       Service/cache-2
@@ -633,7 +861,7 @@ metadata:
       StatefulSet.apps/cache
       PodDisruptionBudget.policy/cache-servers
       NetworkPolicy.networking.k8s.io/cache-servers
-      NetworkPolicy.networking.k8s.io/cache-auth
+      NetworkPolicy.networking.k8s.io/cache-internal-auth
       NetworkPolicy.networking.k8s.io/cache-verify
     cdk8s-redis-sentinel/summary: |-
       {
@@ -684,7 +912,8 @@ metadata:
           "sentinelService": "cache-sentinel:26379",
           "ports": [
             6379,
-            26379
+            26379,
+            6381
           ],
           "labels": {
             "cdk8s-redis-sentinel/client-cache": "true"
@@ -766,7 +995,7 @@ spec:
           name: redis
           ports:
             - containerPort: 6379
-              name: redis
+              name: server
             - containerPort: 8379
               name: agent
             - containerPort: 8380
@@ -828,6 +1057,8 @@ spec:
               value: mymaster
             - name: ENGINE
               value: valkey
+            - name: PROTOCOL
+              value: "2"
             - name: PARTS
               value: server sentinel
             - name: REDIS_PORT
@@ -884,8 +1115,14 @@ spec:
               value: "no"
             - name: MEMORY_MIB
               value: "512"
+            - name: INTERNAL_PASSWORD_FILE
+              value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: USERS_DIR
+              value: /etc/redis-sentinel/users
+            - name: KEPT_DIR
+              value: /run/redis-sentinel-agent
             - name: CONFIG_DIR
               value: /etc/redis-sentinel/config
             - name: DATA_DIR
@@ -919,9 +1156,17 @@ spec:
             - mountPath: /etc/redis-sentinel/config
               name: config
               readOnly: true
+            - mountPath: /etc/redis-sentinel/internal-auth
+              name: internal-auth
+              readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
               readOnly: true
+            - mountPath: /etc/redis-sentinel/users
+              name: users
+              readOnly: true
+            - mountPath: /run/redis-sentinel-agent
+              name: kept
             - mountPath: /data
               name: data
             - mountPath: /run/redis-sentinel
@@ -994,21 +1239,47 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-config-6585436f
+                  name: cache-config-6787d0c0
               - configMap:
-                  name: cache-agent-883a2967
+                  name: cache-agent-23ffbaf2
               - configMap:
-                  name: cache-agent-a98154c8
+                  name: cache-agent-843f07d7
               - configMap:
-                  name: cache-agent-a2e0631b
+                  name: cache-agent-ebc156b8
+        - name: internal-auth
+          secret:
+            defaultMode: 288
+            items:
+              - key: password
+                path: password
+              - key: cdk8s-redis-sentinel.owner
+                path: .owner
+            optional: false
+            secretName: cache-internal-auth
         - name: auth
           secret:
             defaultMode: 288
             items:
               - key: password
                 path: password
+              - key: cdk8s-redis-sentinel.owner
+                path: .owner
             optional: false
             secretName: cache-auth
+        - name: users
+          projected:
+            defaultMode: 288
+            sources:
+              - secret:
+                  items:
+                    - key: verification
+                      path: verification
+                  name: cache-internal-auth
+                  optional: true
+        - emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
+          name: kept
         - emptyDir:
             medium: Memory
             sizeLimit: 16Mi
@@ -1052,7 +1323,13 @@ spec:
     - ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
+          protocol: TCP
+        - port: 6380
+          protocol: TCP
+        - port: 26380
           protocol: TCP
         - port: 8379
           protocol: TCP
@@ -1096,7 +1373,27 @@ spec:
       ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: cache
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 6380
+          protocol: TCP
+        - port: 26380
+          protocol: TCP
+        - port: 8381
           protocol: TCP
     - from:
         - podSelector:
@@ -1128,20 +1425,6 @@ spec:
       ports:
         - port: 8380
           protocol: TCP
-    - from:
-        - podSelector:
-            matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values:
-                  - server
-                  - sentinel
-            matchLabels:
-              app.kubernetes.io/instance: cache
-              app.kubernetes.io/name: redis-sentinel
-      ports:
-        - port: 8381
-          protocol: TCP
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -1164,7 +1447,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-auth
+  name: cache-internal-auth
 spec:
   egress:
     - {}
@@ -1194,6 +1477,8 @@ spec:
   egress:
     - ports:
         - port: 6379
+          protocol: TCP
+        - port: 6381
           protocol: TCP
         - port: 26379
           protocol: TCP
@@ -1255,7 +1540,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-ab54e549
+  name: cache-verify-b9ffea7c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1268,7 +1553,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-f3752505
+        cdk8s-redis-sentinel/verifies: cache-16c7fd46
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
@@ -1307,6 +1592,8 @@ spec:
               value: "8379"
             - name: MEMBER_AGENTS
               value: cache-0:8379,cache-1:8379,cache-2:8379
+            - name: USER_NAME
+              value: verification
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
@@ -1349,13 +1636,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-2d674fce
+                  name: cache-verify-37513c7f
               - configMap:
-                  name: cache-verify-cfc29315
+                  name: cache-verify-b98cce0a
         - name: password
           secret:
             defaultMode: 288
             items:
-              - key: password
+              - key: verification
                 path: password
-            secretName: cache-auth
+            secretName: cache-internal-auth

@@ -25,7 +25,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-config-1d16edc0
+  name: company-config-ca54d8ff
 data:
   launch.sh: |
     #!/bin/sh
@@ -173,7 +173,7 @@ data:
     active-defrag-cycle-max 50
     save ""
     appendonly yes
-    appendfsync everysec
+    appendfsync always
     aof-use-rdb-preamble yes
     aof-timestamp-enabled yes
     repl-backlog-size 33554432
@@ -186,11 +186,14 @@ data:
     replica-serve-stale-data yes
     propagation-error-behavior panic-on-replicas
     min-replicas-to-write 1
-    min-replicas-max-lag 3
+    min-replicas-max-lag 2
     # Unless activedefrag is set here, the agent turns it on if the server supports it.
 
     bind <bind-addresses>
     port <port>
+    # Clients connect to the relay, which uses this socket.
+    unixsocket <relay-socket>
+    unixsocketperm 600
     replica-announce-ip <own-address>
     replica-announce-port <announced-port>
     dir <data-directory>
@@ -199,8 +202,9 @@ data:
     <load-directives>
 
     requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
+    masteruser <replication-user>
     masterauth <replication-password>
 
     # Every server starts as a replica without a master, so an empty server cannot wipe the others.
@@ -208,10 +212,21 @@ data:
     replicaof <own-address> <closed-port>
     # Sentinel cannot promote this server until the agent raises the priority, after the first sync.
     replica-priority 0
+  sentinel-users.acl: |
+    user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
+    user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
+    user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
+    user cli:admin ~* &* +@all
+    user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
   sentinel.conf: |
     # The agent fills in the placeholders at each start. Passwords come from the mounted Secrets.
     bind <bind-addresses>
     port <port>
+    # If the pod has a gateway, it connects to this socket.
+    unixsocket <gateway-socket>
+    unixsocketperm 600
     dir <data-directory>
     sentinel myid <sentinel-id>
     sentinel announce-ip <own-address>
@@ -229,10 +244,12 @@ data:
     sentinel resolve-hostnames no
     sentinel deny-scripts-reconfig yes
 
-    requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in sentinel-users.acl, with hashes of their passwords. They replace requirepass, because Sentinel
+    # keeps this file on the volume.
     <acl-users>
+    sentinel sentinel-user <peer-user>
     sentinel sentinel-pass <peer-password>
+    sentinel auth-user mymaster <server-user>
     sentinel auth-pass mymaster <server-password>
 
     sentinel config-epoch mymaster <config-epoch>
@@ -272,6 +289,16 @@ data:
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
+  users.acl: |
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user gateway &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list
+    user replication -@all +ping +psync +sync +replconf
+    user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
+    user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
+    user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
+    user cli:admin ~* &* +@all
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -305,6 +332,15 @@ rules:
       - secrets
     verbs:
       - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - company-auth
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -337,7 +373,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-auth-fbfd2eb8
+  name: company-auth-bd7d073d
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -415,7 +451,159 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-auth-47b68310
+                  name: company-auth-b2f090bc
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: company
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
+    example.com/team: shop
+  name: company-internal-auth
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: company
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
+    example.com/team: shop
+  name: company-internal-auth
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - secrets
+    verbs:
+      - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - company-internal-auth
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: company
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
+    example.com/team: shop
+  name: company-internal-auth
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: company-internal-auth
+subjects:
+  - kind: ServiceAccount
+    name: company-internal-auth
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: company
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
+    example.com/team: shop
+  name: company-internal-auth-8606f81c
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secret
+        app.kubernetes.io/instance: company
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/topology: company
+        example.com/team: shop
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - node
+            - /etc/redis-sentinel/program/create-secret.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: SECRET_NAME
+              value: company-internal-auth
+            - name: SECRET_KEY
+              value: password verification
+            - name: PASSWORD_LENGTH
+              value: "43"
+            - name: ACCOUNT_DIR
+              value: /var/run/secrets/kubernetes.io/serviceaccount
+            - name: LABELS
+              value: '{"example.com/team":"shop","app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"company","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"company"}'
+          image: mirror.example.com/docker-hub/library/node:24.24.0-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
+          name: create-secret
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/program
+              name: program
+              readOnly: true
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: company-internal-auth
+      tolerations:
+        - effect: NoSchedule
+          key: dedicated
+          value: data
+      volumes:
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: company-internal-auth-b2f090bc
 ---
 apiVersion: v1
 kind: Service
@@ -433,15 +621,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -450,6 +638,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -473,15 +673,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -490,6 +690,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -513,15 +725,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -530,6 +742,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -554,15 +778,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -571,6 +795,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -594,7 +830,7 @@ spec:
     - appProtocol: tcp
       name: sentinel
       port: 26379
-      targetPort: sentinel
+      targetPort: 26379
   selector:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: company
@@ -629,21 +865,27 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-883a2967
-      ConfigMap/company-agent-a98154c8
-      ConfigMap/company-agent-a2e0631b
-      ConfigMap/company-auth-47b68310
-      ConfigMap/company-config-1d16edc0
-      ConfigMap/company-verify-2d674fce
-      ConfigMap/company-verify-cfc29315
-      Job.batch/company-auth-fbfd2eb8
-      Job.batch/company-verify-8c3b216d
+      ConfigMap/company-agent-23ffbaf2
+      ConfigMap/company-agent-843f07d7
+      ConfigMap/company-agent-ebc156b8
+      ConfigMap/company-auth-b2f090bc
+      ConfigMap/company-config-ca54d8ff
+      ConfigMap/company-gateway-a8b7397e
+      ConfigMap/company-internal-auth-b2f090bc
+      ConfigMap/company-verify-37513c7f
+      ConfigMap/company-verify-b98cce0a
+      Job.batch/company-auth-bd7d073d
+      Job.batch/company-internal-auth-8606f81c
+      Job.batch/company-verify-75eca39b
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
       ServiceAccount/company-auth
       Role.rbac.authorization.k8s.io/company-auth
       RoleBinding.rbac.authorization.k8s.io/company-auth
+      ServiceAccount/company-internal-auth
+      Role.rbac.authorization.k8s.io/company-internal-auth
+      RoleBinding.rbac.authorization.k8s.io/company-internal-auth
       Service/company-0
       Service/company-1
       Service/company-2
@@ -653,7 +895,7 @@ metadata:
       StatefulSet.apps/company
       PodDisruptionBudget.policy/company-servers
       NetworkPolicy.networking.k8s.io/company-servers
-      NetworkPolicy.networking.k8s.io/company-auth
+      NetworkPolicy.networking.k8s.io/company-internal-auth
       NetworkPolicy.networking.k8s.io/company-verify
     cdk8s-redis-sentinel/summary: |-
       {
@@ -665,7 +907,7 @@ metadata:
             "example.com/team": "shop"
           },
           "annotations": {},
-          "profile": "default",
+          "profile": "durable",
           "servers": 3,
           "quorum": 2,
           "spread": {
@@ -674,18 +916,18 @@ metadata:
           },
           "persistence": {
             "appendOnly": {
-              "fsync": "everysec"
+              "fsync": "always"
             }
           },
           "writeSafety": {
             "minReplicasToWrite": 1,
-            "maxLag": "3000ms"
+            "maxLag": "2000ms"
           },
           "failover": {
             "downAfter": "3000ms",
             "failoverTimeout": "10000ms",
             "tiltPeriod": "5000ms",
-            "detectNodeLoss": false,
+            "detectNodeLoss": true,
             "switchOverOnSlowDisk": true,
             "pollPeriods": {
               "info": "1000ms",
@@ -711,7 +953,8 @@ metadata:
           "sentinelService": "company-sentinel:26379",
           "ports": [
             6379,
-            26379
+            26379,
+            6381
           ],
           "labels": {
             "cdk8s-redis-sentinel/client-company": "true"
@@ -724,7 +967,7 @@ metadata:
             "name": "company-auth",
             "key": "password"
           },
-          "waitReplicas": 1
+          "waitReplicas": 0
         },
         "warnings": []
       }
@@ -792,15 +1035,23 @@ spec:
                   - /etc/redis-sentinel/config/switchover.sh
           name: redis
           ports:
-            - containerPort: 6379
-              name: redis
+            - containerPort: 6380
+              name: server
             - containerPort: 8379
               name: agent
             - containerPort: 8380
               name: role
             - containerPort: 8381
               name: peer
+            - containerPort: 8385
+              name: gateway
+            - containerPort: 6379
+              name: redis
+            - containerPort: 6381
+              name: read
             - containerPort: 26379
+              name: front
+            - containerPort: 26380
               name: sentinel
           readinessProbe:
             failureThreshold: 3
@@ -871,18 +1122,22 @@ spec:
               value: mymaster
             - name: ENGINE
               value: redis
+            - name: PROTOCOL
+              value: "2"
             - name: PARTS
               value: server sentinel
             - name: REDIS_PORT
               value: "6379"
             - name: SENTINEL_PORT
-              value: "26379"
+              value: "26380"
             - name: AGENT_PORT
               value: "8379"
             - name: ROLE_PORT
               value: "8380"
             - name: PEER_PORT
               value: "8381"
+            - name: GATEWAY_PORT
+              value: "8385"
             - name: BIND
               value: "* -::*"
             - name: LOCAL
@@ -906,17 +1161,17 @@ spec:
             - name: MIN_REPLICAS
               value: "1"
             - name: MAX_LAG
-              value: "3"
+              value: "2"
             - name: FLOW_CONTROL
               value: "no"
             - name: STRICT
-              value: "no"
+              value: "yes"
             - name: HOLDS_REPLIES
-              value: "no"
+              value: "yes"
             - name: SYNCS_WRITES
-              value: "no"
+              value: "yes"
             - name: DETECT_NODE_LOSS
-              value: "no"
+              value: "yes"
             - name: SWITCH_OVER_ON_SLOW_DISK
               value: "yes"
             - name: GRACE
@@ -927,8 +1182,14 @@ spec:
               value: "yes"
             - name: MEMORY_MIB
               value: "1024"
+            - name: INTERNAL_PASSWORD_FILE
+              value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: USERS_DIR
+              value: /etc/redis-sentinel/users
+            - name: KEPT_DIR
+              value: /run/redis-sentinel-agent
             - name: CONFIG_DIR
               value: /etc/redis-sentinel/config
             - name: DATA_DIR
@@ -962,13 +1223,80 @@ spec:
             - mountPath: /etc/redis-sentinel/config
               name: config
               readOnly: true
+            - mountPath: /etc/redis-sentinel/internal-auth
+              name: internal-auth
+              readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
               readOnly: true
+            - mountPath: /etc/redis-sentinel/users
+              name: users
+              readOnly: true
+            - mountPath: /run/redis-sentinel-agent
+              name: kept
             - mountPath: /data
               name: data
             - mountPath: /run/redis-sentinel
               name: run
+        - command:
+            - node
+            - --max-old-space-size=320
+            - --max-semi-space-size=4
+            - --v8-pool-size=1
+            - /etc/redis-sentinel/config/gateway.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: BIND
+              value: "*"
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+            - name: HOLDS_REPLIES
+              value: "yes"
+            - name: RELAY_BUFFER_BYTES
+              value: "25165824"
+            - name: RELAY_CONNECTIONS
+              value: "9462"
+            - name: SERVERS
+              value: company-0.$(NAMESPACE).svc.cluster.local. company-1.$(NAMESPACE).svc.cluster.local. company-2.$(NAMESPACE).svc.cluster.local.
+            - name: SENTINELS
+              value: company-0.$(NAMESPACE).svc.cluster.local. company-1.$(NAMESPACE).svc.cluster.local. company-2.$(NAMESPACE).svc.cluster.local.
+            - name: FRONT_CONNECTIONS
+              value: "4687"
+          image: mirror.example.com/docker-hub/library/node:24.24.0-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
+          livenessProbe:
+            failureThreshold: 4
+            httpGet:
+              path: /livez
+              port: 8385
+            initialDelaySeconds: 30
+            periodSeconds: 3
+            terminationGracePeriodSeconds: 1
+            timeoutSeconds: 3
+          name: gateway
+          resources:
+            limits:
+              memory: 384Mi
+            requests:
+              cpu: 100m
+              memory: 96Mi
+          restartPolicy: Always
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /run/redis-sentinel
+              name: run
+              readOnly: true
         - command:
             - /bin/sh
             - /etc/redis-sentinel/config/launch.sh
@@ -1041,21 +1369,49 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-config-1d16edc0
+                  name: company-config-ca54d8ff
               - configMap:
-                  name: company-agent-883a2967
+                  name: company-agent-23ffbaf2
               - configMap:
-                  name: company-agent-a98154c8
+                  name: company-agent-843f07d7
               - configMap:
-                  name: company-agent-a2e0631b
+                  name: company-agent-ebc156b8
+              - configMap:
+                  name: company-gateway-a8b7397e
+        - name: internal-auth
+          secret:
+            defaultMode: 288
+            items:
+              - key: password
+                path: password
+              - key: cdk8s-redis-sentinel.owner
+                path: .owner
+            optional: false
+            secretName: company-internal-auth
         - name: auth
           secret:
             defaultMode: 288
             items:
               - key: password
                 path: password
+              - key: cdk8s-redis-sentinel.owner
+                path: .owner
             optional: false
             secretName: company-auth
+        - name: users
+          projected:
+            defaultMode: 288
+            sources:
+              - secret:
+                  items:
+                    - key: verification
+                      path: verification
+                  name: company-internal-auth
+                  optional: true
+        - emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
+          name: kept
         - emptyDir:
             medium: Memory
             sizeLimit: 16Mi
@@ -1114,7 +1470,13 @@ spec:
     - ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
+          protocol: TCP
+        - port: 6380
+          protocol: TCP
+        - port: 26380
           protocol: TCP
         - port: 8379
           protocol: TCP
@@ -1158,7 +1520,27 @@ spec:
       ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: company
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 6380
+          protocol: TCP
+        - port: 26380
+          protocol: TCP
+        - port: 8381
           protocol: TCP
     - from:
         - podSelector:
@@ -1190,20 +1572,6 @@ spec:
       ports:
         - port: 8380
           protocol: TCP
-    - from:
-        - podSelector:
-            matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values:
-                  - server
-                  - sentinel
-            matchLabels:
-              app.kubernetes.io/instance: company
-              app.kubernetes.io/name: redis-sentinel
-      ports:
-        - port: 8381
-          protocol: TCP
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -1227,7 +1595,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-auth
+  name: company-internal-auth
 spec:
   egress:
     - {}
@@ -1258,6 +1626,8 @@ spec:
   egress:
     - ports:
         - port: 6379
+          protocol: TCP
+        - port: 6381
           protocol: TCP
         - port: 26379
           protocol: TCP
@@ -1320,7 +1690,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-8c3b216d
+  name: company-verify-75eca39b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1333,7 +1703,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-28c44652
+        cdk8s-redis-sentinel/verifies: company-00ae9192
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
@@ -1357,6 +1727,8 @@ spec:
               value: mymaster
             - name: SENTINEL_ADDRESSES
               value: company-0:26379,company-1:26379,company-2:26379
+            - name: HOLDS_REPLIES
+              value: "yes"
             - name: SENTINEL_SERVICE
               value: company-sentinel:26379
             - name: EXPECTED_SERVERS
@@ -1368,11 +1740,13 @@ spec:
             - name: EXPECTED_MIN_REPLICAS
               value: "1"
             - name: EXPECTED_MAX_LAG
-              value: "3"
+              value: "2"
             - name: AGENT_PORT
               value: "8379"
             - name: MEMBER_AGENTS
               value: company-0:8379,company-1:8379,company-2:8379
+            - name: USER_NAME
+              value: verification
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
@@ -1419,16 +1793,16 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-2d674fce
+                  name: company-verify-37513c7f
               - configMap:
-                  name: company-verify-cfc29315
+                  name: company-verify-b98cce0a
         - name: password
           secret:
             defaultMode: 288
             items:
-              - key: password
+              - key: verification
                 path: password
-            secretName: company-auth
+            secretName: company-internal-auth
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-config-878df8aa
+  name: observed-config-a15913b3
 data:
   launch.sh: |
     #!/bin/sh
@@ -187,6 +187,9 @@ data:
 
     bind <bind-addresses>
     port <port>
+    # Clients connect to the relay, which uses this socket.
+    unixsocket <relay-socket>
+    unixsocketperm 600
     replica-announce-ip <own-address>
     replica-announce-port <announced-port>
     dir <data-directory>
@@ -195,8 +198,9 @@ data:
     <load-directives>
 
     requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
+    masteruser <replication-user>
     masterauth <replication-password>
 
     # Every server starts as a replica without a master, so an empty server cannot wipe the others.
@@ -204,10 +208,21 @@ data:
     replicaof <own-address> <closed-port>
     # Sentinel cannot promote this server until the agent raises the priority, after the first sync.
     replica-priority 0
+  sentinel-users.acl: |
+    user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
+    user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
+    user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
+    user cli:admin ~* &* +@all
+    user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
   sentinel.conf: |
     # The agent fills in the placeholders at each start. Passwords come from the mounted Secrets.
     bind <bind-addresses>
     port <port>
+    # If the pod has a gateway, it connects to this socket.
+    unixsocket <gateway-socket>
+    unixsocketperm 600
     dir <data-directory>
     sentinel myid <sentinel-id>
     sentinel announce-ip <own-address>
@@ -225,10 +240,12 @@ data:
     sentinel resolve-hostnames no
     sentinel deny-scripts-reconfig yes
 
-    requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in sentinel-users.acl, with hashes of their passwords. They replace requirepass, because Sentinel
+    # keeps this file on the volume.
     <acl-users>
+    sentinel sentinel-user <peer-user>
     sentinel sentinel-pass <peer-password>
+    sentinel auth-user mymaster <server-user>
     sentinel auth-pass mymaster <server-password>
 
     sentinel config-epoch mymaster <config-epoch>
@@ -268,7 +285,160 @@ data:
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
+  users.acl: |
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user gateway &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list
+    user replication -@all +ping +psync +sync +replconf
+    user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill +failover
+    user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
+    user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
+    user cli:admin ~* &* +@all
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: observed
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: observed
+  name: observed-internal-auth
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: observed
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: observed
+  name: observed-internal-auth
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - secrets
+    verbs:
+      - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - observed-internal-auth
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: observed
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: observed
+  name: observed-internal-auth
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: observed-internal-auth
+subjects:
+  - kind: ServiceAccount
+    name: observed-internal-auth
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: observed
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: observed
+  name: observed-internal-auth-d29304c7
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secret
+        app.kubernetes.io/instance: observed
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/topology: observed
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - node
+            - /etc/redis-sentinel/program/create-secret.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: SECRET_NAME
+              value: observed-internal-auth
+            - name: SECRET_KEY
+              value: password verification
+            - name: PASSWORD_LENGTH
+              value: "43"
+            - name: ACCOUNT_DIR
+              value: /var/run/secrets/kubernetes.io/serviceaccount
+            - name: LABELS
+              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"observed","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"observed"}'
+          image: docker.io/library/node:24.24.0-slim
+          name: create-secret
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/program
+              name: program
+              readOnly: true
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: observed-internal-auth
+      volumes:
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: observed-internal-auth-b2f090bc
 ---
 apiVersion: v1
 kind: Service
@@ -287,13 +457,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -303,11 +473,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -334,13 +508,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -350,11 +524,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -381,13 +559,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -397,11 +575,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -429,13 +611,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -445,11 +627,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -555,17 +741,23 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-883a2967
-      ConfigMap/observed-agent-a98154c8
-      ConfigMap/observed-agent-a2e0631b
-      ConfigMap/observed-config-878df8aa
-      ConfigMap/observed-proxy-b7effeb5
-      ConfigMap/observed-verify-2d674fce
-      ConfigMap/observed-verify-cfc29315
-      Job.batch/observed-verify-03bddbdd
+      ConfigMap/observed-agent-23ffbaf2
+      ConfigMap/observed-agent-843f07d7
+      ConfigMap/observed-agent-ebc156b8
+      ConfigMap/observed-config-a15913b3
+      ConfigMap/observed-gateway-a8b7397e
+      ConfigMap/observed-internal-auth-b2f090bc
+      ConfigMap/observed-proxy-62dee08c
+      ConfigMap/observed-verify-37513c7f
+      ConfigMap/observed-verify-b98cce0a
+      Job.batch/observed-internal-auth-d29304c7
+      Job.batch/observed-verify-1ceabb6b
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
+      ServiceAccount/observed-internal-auth
+      Role.rbac.authorization.k8s.io/observed-internal-auth
+      RoleBinding.rbac.authorization.k8s.io/observed-internal-auth
       Service/observed-0
       Service/observed-1
       Service/observed-2
@@ -580,6 +772,7 @@ metadata:
       PodDisruptionBudget.policy/observed-proxy
       NetworkPolicy.networking.k8s.io/observed-servers
       NetworkPolicy.networking.k8s.io/observed-proxy
+      NetworkPolicy.networking.k8s.io/observed-internal-auth
       PodMonitor.monitoring.coreos.com/observed-metrics
       PodMonitor.monitoring.coreos.com/observed-proxy-metrics
       PrometheusRule.monitoring.coreos.com/observed-alerts
@@ -593,7 +786,7 @@ metadata:
           "clusterDomain": "cluster.local",
           "labels": {},
           "annotations": {},
-          "profile": "strict",
+          "profile": "durable",
           "servers": 3,
           "quorum": 2,
           "spread": {
@@ -607,14 +800,13 @@ metadata:
           },
           "writeSafety": {
             "minReplicasToWrite": 1,
-            "maxLag": "2000ms",
-            "flowControl": true
+            "maxLag": "2000ms"
           },
           "failover": {
             "downAfter": "3000ms",
             "failoverTimeout": "10000ms",
             "tiltPeriod": "5000ms",
-            "detectNodeLoss": false,
+            "detectNodeLoss": true,
             "switchOverOnSlowDisk": true,
             "pollPeriods": {
               "info": "1000ms",
@@ -642,7 +834,8 @@ metadata:
           "read": "observed-read:6379",
           "ports": [
             6379,
-            26379
+            26379,
+            6381
           ],
           "labels": {
             "cdk8s-redis-sentinel/client-observed": "true"
@@ -655,7 +848,7 @@ metadata:
             "name": "observed-auth",
             "key": "password"
           },
-          "waitReplicas": 1
+          "waitReplicas": 0
         },
         "warnings": []
       }
@@ -721,15 +914,23 @@ spec:
                   - /etc/redis-sentinel/config/switchover.sh
           name: redis
           ports:
-            - containerPort: 6379
-              name: redis
+            - containerPort: 6380
+              name: server
             - containerPort: 8379
               name: agent
             - containerPort: 8380
               name: role
             - containerPort: 8381
               name: peer
+            - containerPort: 8385
+              name: gateway
+            - containerPort: 6379
+              name: redis
+            - containerPort: 6381
+              name: read
             - containerPort: 26379
+              name: front
+            - containerPort: 26380
               name: sentinel
           readinessProbe:
             failureThreshold: 3
@@ -761,12 +962,16 @@ spec:
               name: run
         - command:
             - /redis_exporter
-            - -redis.addr=redis://127.0.0.1:6379
+            - -redis.addr=redis://127.0.0.1:6380
             - -redis.password-file=/run/redis-sentinel-exporter/passwords.json
+            - -redis.user=exporter
+            - -config-command=-
             - -web.listen-address=:9121
             - -connection-timeout=5s
             - -disable-exporting-key-values
-          env: []
+          env:
+            - name: REDIS_EXPORTER_EXCLUDE_COMMANDLOG_METRICS
+              value: "true"
           image: docker.io/oliver006/redis_exporter:v1.99.0
           name: exporter
           ports:
@@ -812,18 +1017,22 @@ spec:
               value: mymaster
             - name: ENGINE
               value: valkey
+            - name: PROTOCOL
+              value: "2"
             - name: PARTS
               value: server sentinel
             - name: REDIS_PORT
               value: "6379"
             - name: SENTINEL_PORT
-              value: "26379"
+              value: "26380"
             - name: AGENT_PORT
               value: "8379"
             - name: ROLE_PORT
               value: "8380"
             - name: PEER_PORT
               value: "8381"
+            - name: GATEWAY_PORT
+              value: "8385"
             - name: BIND
               value: "* -::*"
             - name: LOCAL
@@ -849,15 +1058,15 @@ spec:
             - name: MAX_LAG
               value: "2"
             - name: FLOW_CONTROL
-              value: "yes"
+              value: "no"
             - name: STRICT
               value: "yes"
             - name: HOLDS_REPLIES
-              value: "no"
+              value: "yes"
             - name: SYNCS_WRITES
               value: "yes"
             - name: DETECT_NODE_LOSS
-              value: "no"
+              value: "yes"
             - name: SWITCH_OVER_ON_SLOW_DISK
               value: "yes"
             - name: GRACE
@@ -868,8 +1077,14 @@ spec:
               value: "yes"
             - name: MEMORY_MIB
               value: "512"
+            - name: INTERNAL_PASSWORD_FILE
+              value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: USERS_DIR
+              value: /etc/redis-sentinel/users
+            - name: KEPT_DIR
+              value: /run/redis-sentinel-agent
             - name: CONFIG_DIR
               value: /etc/redis-sentinel/config
             - name: DATA_DIR
@@ -907,15 +1122,82 @@ spec:
             - mountPath: /etc/redis-sentinel/config
               name: config
               readOnly: true
+            - mountPath: /etc/redis-sentinel/internal-auth
+              name: internal-auth
+              readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
               readOnly: true
+            - mountPath: /etc/redis-sentinel/users
+              name: users
+              readOnly: true
+            - mountPath: /run/redis-sentinel-agent
+              name: kept
             - mountPath: /data
               name: data
             - mountPath: /run/redis-sentinel
               name: run
             - mountPath: /run/redis-sentinel-exporter
               name: exporter
+        - command:
+            - node
+            - --max-old-space-size=320
+            - --max-semi-space-size=4
+            - --v8-pool-size=1
+            - /etc/redis-sentinel/config/gateway.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: BIND
+              value: "*"
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+            - name: HOLDS_REPLIES
+              value: "yes"
+            - name: RELAY_BUFFER_BYTES
+              value: "25165824"
+            - name: RELAY_CONNECTIONS
+              value: "9462"
+            - name: SERVERS
+              value: observed-0.$(NAMESPACE).svc.cluster.local. observed-1.$(NAMESPACE).svc.cluster.local. observed-2.$(NAMESPACE).svc.cluster.local.
+            - name: SENTINELS
+              value: observed-0.$(NAMESPACE).svc.cluster.local. observed-1.$(NAMESPACE).svc.cluster.local. observed-2.$(NAMESPACE).svc.cluster.local.
+            - name: FRONT_CONNECTIONS
+              value: "4687"
+          image: docker.io/library/node:24.24.0-slim
+          livenessProbe:
+            failureThreshold: 4
+            httpGet:
+              path: /livez
+              port: 8385
+            initialDelaySeconds: 30
+            periodSeconds: 3
+            terminationGracePeriodSeconds: 1
+            timeoutSeconds: 3
+          name: gateway
+          resources:
+            limits:
+              memory: 384Mi
+            requests:
+              cpu: 100m
+              memory: 96Mi
+          restartPolicy: Always
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /run/redis-sentinel
+              name: run
+              readOnly: true
         - command:
             - /bin/sh
             - /etc/redis-sentinel/config/launch.sh
@@ -984,13 +1266,25 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-878df8aa
+                  name: observed-config-a15913b3
               - configMap:
-                  name: observed-agent-883a2967
+                  name: observed-agent-23ffbaf2
               - configMap:
-                  name: observed-agent-a98154c8
+                  name: observed-agent-843f07d7
               - configMap:
-                  name: observed-agent-a2e0631b
+                  name: observed-agent-ebc156b8
+              - configMap:
+                  name: observed-gateway-a8b7397e
+        - name: internal-auth
+          secret:
+            defaultMode: 288
+            items:
+              - key: password
+                path: password
+              - key: cdk8s-redis-sentinel.owner
+                path: .owner
+            optional: false
+            secretName: observed-internal-auth
         - name: auth
           secret:
             defaultMode: 288
@@ -999,6 +1293,20 @@ spec:
                 path: password
             optional: true
             secretName: observed-auth
+        - name: users
+          projected:
+            defaultMode: 288
+            sources:
+              - secret:
+                  items:
+                    - key: verification
+                      path: verification
+                  name: observed-internal-auth
+                  optional: true
+        - emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
+          name: kept
         - emptyDir:
             medium: Memory
             sizeLimit: 16Mi
@@ -1059,7 +1367,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-proxy-b7effeb5
+  name: observed-proxy-62dee08c
 data:
   drain.sh: |
     #!/bin/sh
@@ -1264,9 +1572,9 @@ data:
     backend read
       balance leastconn
       default-server disabled on-marked-down shutdown-sessions resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
-      server observed-0 "${SERVER_0}:6379" init-addr none
-      server observed-1 "${SERVER_1}:6379" init-addr none
-      server observed-2 "${SERVER_2}:6379" init-addr none
+      server observed-0 "${SERVER_0}:6381" init-addr none
+      server observed-1 "${SERVER_1}:6381" init-addr none
+      server observed-2 "${SERVER_2}:6381" init-addr none
 
     backend reported
       default-server disabled on-marked-down shutdown-sessions resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip
@@ -1444,7 +1752,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: observed-proxy-b7effeb5
+            name: observed-proxy-62dee08c
           name: config
 ---
 apiVersion: policy/v1
@@ -1479,6 +1787,8 @@ spec:
   egress:
     - ports:
         - port: 6379
+          protocol: TCP
+        - port: 6381
           protocol: TCP
         - port: 26379
           protocol: TCP
@@ -1557,7 +1867,7 @@ spec:
       ports:
         - port: 6379
           protocol: TCP
-        - port: 6380
+        - port: 6381
           protocol: TCP
     - from:
         - podSelector:
@@ -1597,9 +1907,23 @@ spec:
               app.kubernetes.io/instance: observed
               app.kubernetes.io/name: redis-sentinel
       ports:
+        - port: 6380
+          protocol: TCP
         - port: 26380
           protocol: TCP
         - port: 8381
+          protocol: TCP
+    - from:
+        - namespaceSelector:
+            matchExpressions:
+              - key: kubernetes.io/metadata.name
+                operator: In
+                values:
+                  - monitoring
+      ports:
+        - port: 8385
+          protocol: TCP
+        - port: 9121
           protocol: TCP
     - from:
         - podSelector:
@@ -1655,16 +1979,6 @@ spec:
       ports:
         - port: 8380
           protocol: TCP
-    - from:
-        - namespaceSelector:
-            matchExpressions:
-              - key: kubernetes.io/metadata.name
-                operator: In
-                values:
-                  - monitoring
-      ports:
-        - port: 9121
-          protocol: TCP
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -1693,7 +2007,7 @@ spec:
     - ports:
         - port: 6379
           protocol: TCP
-        - port: 6380
+        - port: 6381
           protocol: TCP
         - port: 8380
           protocol: TCP
@@ -1769,6 +2083,31 @@ spec:
     - Ingress
     - Egress
 ---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: observed
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: observed
+  name: observed-internal-auth
+spec:
+  egress:
+    - {}
+  podSelector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - secret
+    matchLabels:
+      app.kubernetes.io/instance: observed
+      app.kubernetes.io/name: redis-sentinel
+  policyTypes:
+    - Ingress
+    - Egress
+---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -1802,9 +2141,19 @@ spec:
           replacement: redis
           targetLabel: endpoint
     - interval: 30s
+      path: /metrics
+      port: gateway
+      relabelings:
+        - action: replace
+          replacement: observed
+          targetLabel: topology
+        - action: replace
+          replacement: gateway
+          targetLabel: endpoint
+    - interval: 30s
       params:
         target:
-          - redis://127.0.0.1:26379
+          - redis://127.0.0.1:26380
       path: /scrape
       port: exporter
       relabelings:
@@ -1923,6 +2272,22 @@ spec:
               If the topology has no data yet, you can delete it with its PVCs, and deploy it with another `persistence.storageClass`. See also minikube.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has no permission to use its volume
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="VolumeNotWritable"}) == 1
+          for: 1m30s
+          labels:
+            severity: critical
+        - alert: RedisSentinelVolumeTooNew
+          annotations:
+            description: "A newer release has written the volume, in a format that the running release cannot read. The pod's server and Sentinel do not start. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='VolumeTooNew'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              A newer release of cdk8s-redis-sentinel has written the volume, in a format that the running release cannot read. That happens after a rollback.
+              The pod waits, and changes no file.
+
+              1. Install the newer release again, then synthesize and apply the manifests.
+              2. Delete the waiting pods with the commands that `cdkrs status observed` prints, because a rolling update waits for them to become ready.
+
+              To stay with the older release, restore a backup into a second topology.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a volume that a newer release has written
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="VolumeTooNew"}) == 1
           for: 1m30s
           labels:
             severity: critical
@@ -2158,6 +2523,19 @@ spec:
           for: 15m
           labels:
             severity: critical
+        - alert: RedisSentinelUserChanged
+          annotations:
+            description: "A client has deleted, disabled or changed an application's ACL user on one server. That application may get WRONGPASS or NOPERM. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='UserChanged'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              A client has run `ACL SETUSER` or `ACL DELUSER` for an application's user. The change affects only that server, and lasts until its next restart.
+
+              1. Run `cdkrs status observed` to see the user and the pod.
+              2. To keep the change, make it in `auth.users`, and apply the topology. To undo it, delete the pod. A master switches over first.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has an ACL user that differs from the topology's
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="UserChanged"}) == 1
+          for: 1m30s
+          labels:
+            severity: critical
         - alert: RedisSentinelClientsDisconnected
           annotations:
             description: "A server reached one of its limits, and disconnected clients or rejected new connections. To the clients this looks like a network failure, and it is likely to happen again. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ClientsDisconnected'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
@@ -2168,6 +2546,7 @@ spec:
               - `client-output-buffer-limit`: a reply was too large, or a client read too slowly. Use `SCAN`, `HSCAN` and shorter pipelines.
               - `maxmemory-clients`: the clients together used too much memory. Check `tot-mem` in `CLIENT LIST`.
               - `maxclients`: too many connections were open. Shrink your connection pools.
+              - `gateway-limit`: too many clients were connected to the gateway, whose log names the limit. Shrink your pools, or raise its memory.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has disconnected or rejected clients
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ClientsDisconnected"}) == 1
           labels:
@@ -2330,9 +2709,8 @@ spec:
               such settings within 10 seconds. Until then, the guarantees may not hold.
 
               1. Run `cdkrs status observed` to see the setting, its value and whether it was restored.
-              2. Find the client. Some libraries and admin tools send `CONFIG SET` when they connect.
-              3. To keep the change, make it in the topology. To prevent such changes, give the applications
-                 ACL users.
+              2. Find the client. It is `cdkrs cli`, or a user with administrative commands.
+              3. To keep the change, make it in the topology.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} had a safety-related setting changed by a client
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="SettingChanged"}) == 1
           labels:
@@ -2341,7 +2719,7 @@ spec:
           annotations:
             description: "A client has added an ACL user or changed a setting on one server. Such changes are not replicated, so the next failover or restart loses them. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ConfigurationDrift'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              A client has added a user with `ACL SETUSER`, as Vault does, or has changed a setting with `CONFIG SET`, as Spring Session does.
+              A client has added a user with `ACL SETUSER`, as Vault does, or has changed a setting with `CONFIG SET`.
               The change exists only on that server, so the application may break at the next failover or restart.
 
               1. Run `cdkrs status observed` to see each change, and the topology key to set.
@@ -2534,6 +2912,42 @@ spec:
               the master's agent is running. The proxy must resolve each pod's Service, and reach its agent on port 8380.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a proxy without a master
           expr: (max by (namespace, topology, pod) (haproxy_backend_active_servers{topology="observed", endpoint="haproxy", proxy="reported"}) == 0) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
+          for: 2m
+          labels:
+            severity: critical
+    - name: redis-sentinel.observed.gateways
+      rules:
+        - alert: RedisSentinelGatewayDown
+          annotations:
+            description: A pod's gateway is down while its agent is up. Clients cannot connect through the gateway. A gateway failure does not trigger a failover.
+            runbook: |-
+              This pod's `gateway` container does not respond, but its agent does. With the `durable`
+              profile, the pod serves no clients, and a master switches over to a pod that can. With other profiles, external clients cannot use this pod's
+              Sentinel.
+
+              1. Run `cdkrs status observed`. If the pod is still the master of a `durable` topology, no replica can take over, so repair the replicas too.
+              2. Find the cause with `kubectl describe pod POD` and `kubectl logs POD -c gateway --previous`.
+              3. If the container was OOM-killed, raise `resources.gateway.memory`.
+              4. If the gateway logs `connections-closed`, see `RelayCannotConfirm`.
+              5. If the gateway is healthy, check that Prometheus can reach port 8385.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a gateway that does not respond
+          expr: max by (namespace, topology, pod) (up{topology="observed", endpoint="gateway"}) == 0 and max by (namespace, topology, pod) (up{topology="observed", endpoint="agent"}) == 1
+          for: 2m
+          labels:
+            severity: critical
+        - alert: RedisSentinelRelayCannotConfirm
+          annotations:
+            description: The master's relay closes every connection, because it gets no confirmation from the replicas. Each reply needs that confirmation, so all reads and writes on the master fail.
+            runbook: |-
+              The master of a `durable` topology serves no clients, because the replicas confirm no writes. This does not trigger a failover.
+
+              1. Run `cdkrs status observed`. Repair any replicas that are down or out of sync.
+              2. Run `kubectl logs POD -c gateway` for the master. The `connections-closed` event shows the cause.
+              3. If the replicas are in sync but do not confirm, look for a client that sends `CLIENT PAUSE` or runs a long script.
+              4. If the relay cannot connect or log in to its server, run `cdkrs switchover observed`. Then delete the old master's
+                 pod.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a master whose relay gets no confirmation from the replicas
+          expr: (max by (namespace, topology, pod) (rate(redis_sentinel_gateway_relay_closed_connections_total{topology="observed", reason="unconfirmed"}[2m])) > 0 or max by (namespace, topology, pod) (rate(redis_sentinel_gateway_relay_closed_connections_total{topology="observed", reason="server-unavailable"}[2m])) > 0) and max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"}) == 1 unless max by (namespace, topology, pod) (rate(redis_sentinel_gateway_relay_confirmation_seconds_count{topology="observed"}[2m])) > 0
           for: 2m
           labels:
             severity: critical
@@ -3378,7 +3792,7 @@ data:
       {
        "id": 18,
        "type": "row",
-       "title": "Members",
+       "title": "Relay",
        "collapsed": false,
        "panels": [],
        "gridPos": {
@@ -3390,6 +3804,161 @@ data:
       },
       {
        "id": 19,
+       "type": "timeseries",
+       "title": "Wait for the replicas, p99",
+       "description": "How long the relay holds a reply until the replicas confirm it.",
+       "options": {
+        "legend": {
+         "displayMode": "list",
+         "placement": "bottom"
+        },
+        "tooltip": {
+         "mode": "multi",
+         "sort": "desc"
+        }
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "s",
+         "min": 0,
+         "custom": {
+          "fillOpacity": 10,
+          "showPoints": "never"
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 0,
+        "y": 31,
+        "w": 8,
+        "h": 8
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "histogram_quantile(0.99, sum by (pod, le) (rate(redis_sentinel_gateway_relay_confirmation_seconds_bucket{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval])))",
+         "legendFormat": "{{pod}}"
+        }
+       ]
+      },
+      {
+       "id": 20,
+       "type": "timeseries",
+       "title": "Relay connections",
+       "options": {
+        "legend": {
+         "displayMode": "list",
+         "placement": "bottom"
+        },
+        "tooltip": {
+         "mode": "multi",
+         "sort": "desc"
+        }
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "none",
+         "min": 0,
+         "custom": {
+          "fillOpacity": 10,
+          "showPoints": "never"
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 8,
+        "y": 31,
+        "w": 8,
+        "h": 8
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max by (pod) (redis_sentinel_gateway_relay_connections{namespace=\"$namespace\", topology=\"observed\"})",
+         "legendFormat": "{{pod}}"
+        }
+       ]
+      },
+      {
+       "id": 21,
+       "type": "timeseries",
+       "title": "Connections closed by the relay",
+       "options": {
+        "legend": {
+         "displayMode": "list",
+         "placement": "bottom"
+        },
+        "tooltip": {
+         "mode": "multi",
+         "sort": "desc"
+        }
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "ops",
+         "min": 0,
+         "custom": {
+          "fillOpacity": 10,
+          "showPoints": "never"
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 16,
+        "y": 31,
+        "w": 8,
+        "h": 8
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "sum by (reason) (rate(redis_sentinel_gateway_relay_closed_connections_total{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval]))",
+         "legendFormat": "{{reason}}"
+        }
+       ]
+      },
+      {
+       "id": 22,
+       "type": "row",
+       "title": "Members",
+       "collapsed": false,
+       "panels": [],
+       "gridPos": {
+        "x": 0,
+        "y": 39,
+        "w": 24,
+        "h": 1
+       }
+      },
+      {
+       "id": 23,
        "type": "stat",
        "title": "Master since",
        "description": "When the server became master, as observed by its agent.",
@@ -3416,7 +3985,7 @@ data:
        },
        "gridPos": {
         "x": 0,
-        "y": 31,
+        "y": 40,
         "w": 8,
         "h": 4
        },
@@ -3433,7 +4002,7 @@ data:
        ]
       },
       {
-       "id": 20,
+       "id": 24,
        "type": "stat",
        "title": "Servers up, of 3",
        "options": {
@@ -3476,7 +4045,7 @@ data:
        },
        "gridPos": {
         "x": 8,
-        "y": 31,
+        "y": 40,
         "w": 4,
         "h": 4
        },
@@ -3493,7 +4062,7 @@ data:
        ]
       },
       {
-       "id": 21,
+       "id": 25,
        "type": "stat",
        "title": "Replicas in sync, of 2",
        "options": {
@@ -3536,7 +4105,7 @@ data:
        },
        "gridPos": {
         "x": 12,
-        "y": 31,
+        "y": 40,
         "w": 4,
         "h": 4
        },
@@ -3553,7 +4122,7 @@ data:
        ]
       },
       {
-       "id": 22,
+       "id": 26,
        "type": "stat",
        "title": "Sentinels, of 3",
        "options": {
@@ -3596,7 +4165,7 @@ data:
        },
        "gridPos": {
         "x": 16,
-        "y": 31,
+        "y": 40,
         "w": 4,
         "h": 4
        },
@@ -3613,7 +4182,7 @@ data:
        ]
       },
       {
-       "id": 23,
+       "id": 27,
        "type": "stat",
        "title": "Failovers, 24 h",
        "options": {
@@ -3639,7 +4208,7 @@ data:
        },
        "gridPos": {
         "x": 20,
-        "y": 31,
+        "y": 40,
         "w": 4,
         "h": 4
        },
@@ -3656,7 +4225,7 @@ data:
        ]
       },
       {
-       "id": 24,
+       "id": 28,
        "type": "state-timeline",
        "title": "Roles",
        "description": "Which server was master, and when.",
@@ -3694,7 +4263,7 @@ data:
        },
        "gridPos": {
         "x": 0,
-        "y": 35,
+        "y": 44,
         "w": 12,
         "h": 8
        },
@@ -3711,7 +4280,7 @@ data:
        ]
       },
       {
-       "id": 25,
+       "id": 29,
        "type": "table",
        "title": "Waiting processes",
        "transformations": [
@@ -3763,7 +4332,7 @@ data:
        },
        "gridPos": {
         "x": 12,
-        "y": 35,
+        "y": 44,
         "w": 12,
         "h": 8
        },
@@ -3781,20 +4350,20 @@ data:
        ]
       },
       {
-       "id": 26,
+       "id": 30,
        "type": "row",
        "title": "Replication",
        "collapsed": false,
        "panels": [],
        "gridPos": {
         "x": 0,
-        "y": 43,
+        "y": 52,
         "w": 24,
         "h": 1
        }
       },
       {
-       "id": 27,
+       "id": 31,
        "type": "timeseries",
        "title": "Replication lag in bytes",
        "description": "The bytes of the replication stream that each replica has not acknowledged yet.",
@@ -3825,7 +4394,7 @@ data:
        },
        "gridPos": {
         "x": 0,
-        "y": 44,
+        "y": 53,
         "w": 8,
         "h": 8
        },
@@ -3842,7 +4411,7 @@ data:
        ]
       },
       {
-       "id": 28,
+       "id": 32,
        "type": "timeseries",
        "title": "Age of the oldest missing write",
        "description": "The resolution is one second, because replicas acknowledge once per second.",
@@ -3873,7 +4442,7 @@ data:
        },
        "gridPos": {
         "x": 8,
-        "y": 44,
+        "y": 53,
         "w": 8,
         "h": 8
        },
@@ -3890,7 +4459,7 @@ data:
        ]
       },
       {
-       "id": 29,
+       "id": 33,
        "type": "timeseries",
        "title": "Master write throughput",
        "options": {
@@ -3920,7 +4489,7 @@ data:
        },
        "gridPos": {
         "x": 16,
-        "y": 44,
+        "y": 53,
         "w": 8,
         "h": 8
        },
@@ -3937,20 +4506,20 @@ data:
        ]
       },
       {
-       "id": 30,
+       "id": 34,
        "type": "row",
        "title": "Failover",
        "collapsed": false,
        "panels": [],
        "gridPos": {
         "x": 0,
-        "y": 52,
+        "y": 61,
         "w": 24,
         "h": 1
        }
       },
       {
-       "id": 31,
+       "id": 35,
        "type": "timeseries",
        "title": "Master changes",
        "description": "Each failover or switchover raises the configuration epoch.",
@@ -3981,7 +4550,7 @@ data:
        },
        "gridPos": {
         "x": 0,
-        "y": 53,
+        "y": 62,
         "w": 6,
         "h": 8
        },
@@ -3998,7 +4567,7 @@ data:
        ]
       },
       {
-       "id": 32,
+       "id": 36,
        "type": "timeseries",
        "title": "Duration of the last failover or switchover",
        "options": {
@@ -4028,7 +4597,7 @@ data:
        },
        "gridPos": {
         "x": 6,
-        "y": 53,
+        "y": 62,
         "w": 6,
         "h": 8
        },
@@ -4054,7 +4623,7 @@ data:
        ]
       },
       {
-       "id": 33,
+       "id": 37,
        "type": "table",
        "title": "Recent failovers",
        "transformations": [
@@ -4105,7 +4674,7 @@ data:
        },
        "gridPos": {
         "x": 12,
-        "y": 53,
+        "y": 62,
         "w": 6,
         "h": 8
        },
@@ -4123,7 +4692,7 @@ data:
        ]
       },
       {
-       "id": 34,
+       "id": 38,
        "type": "timeseries",
        "title": "Unresponsive servers",
        "description": "How often in the last hour a server did not reply for half a second or longer.",
@@ -4154,7 +4723,7 @@ data:
        },
        "gridPos": {
         "x": 18,
-        "y": 53,
+        "y": 62,
         "w": 6,
         "h": 8
        },
@@ -4171,20 +4740,20 @@ data:
        ]
       },
       {
-       "id": 35,
+       "id": 39,
        "type": "row",
        "title": "Agents and volumes",
        "collapsed": false,
        "panels": [],
        "gridPos": {
         "x": 0,
-        "y": 61,
+        "y": 70,
         "w": 24,
         "h": 1
        }
       },
       {
-       "id": 36,
+       "id": 40,
        "type": "timeseries",
        "title": "Agent stall time",
        "options": {
@@ -4214,7 +4783,7 @@ data:
        },
        "gridPos": {
         "x": 0,
-        "y": 62,
+        "y": 71,
         "w": 8,
         "h": 8
        },
@@ -4231,7 +4800,7 @@ data:
        ]
       },
       {
-       "id": 37,
+       "id": 41,
        "type": "timeseries",
        "title": "Agent memory",
        "options": {
@@ -4261,7 +4830,7 @@ data:
        },
        "gridPos": {
         "x": 8,
-        "y": 62,
+        "y": 71,
         "w": 8,
         "h": 8
        },
@@ -4278,7 +4847,7 @@ data:
        ]
       },
       {
-       "id": 38,
+       "id": 42,
        "type": "timeseries",
        "title": "Free volume space",
        "options": {
@@ -4308,7 +4877,7 @@ data:
        },
        "gridPos": {
         "x": 16,
-        "y": 62,
+        "y": 71,
         "w": 8,
         "h": 8
        },
@@ -4325,20 +4894,20 @@ data:
        ]
       },
       {
-       "id": 39,
+       "id": 43,
        "type": "row",
        "title": "Commands",
        "collapsed": false,
        "panels": [],
        "gridPos": {
         "x": 0,
-        "y": 70,
+        "y": 79,
         "w": 24,
         "h": 1
        }
       },
       {
-       "id": 40,
+       "id": 44,
        "type": "timeseries",
        "title": "Commands by name",
        "options": {
@@ -4368,7 +4937,7 @@ data:
        },
        "gridPos": {
         "x": 0,
-        "y": 71,
+        "y": 80,
         "w": 8,
         "h": 8
        },
@@ -4385,7 +4954,7 @@ data:
        ]
       },
       {
-       "id": 41,
+       "id": 45,
        "type": "timeseries",
        "title": "Execution time by command",
        "description": "The mean execution time, excluding the network and the wait for replicas.",
@@ -4416,7 +4985,7 @@ data:
        },
        "gridPos": {
         "x": 8,
-        "y": 71,
+        "y": 80,
         "w": 8,
         "h": 8
        },
@@ -4433,7 +5002,7 @@ data:
        ]
       },
       {
-       "id": 42,
+       "id": 46,
        "type": "timeseries",
        "title": "Hit ratio",
        "description": "The share of key lookups that found the key.",
@@ -4464,7 +5033,7 @@ data:
        },
        "gridPos": {
         "x": 16,
-        "y": 71,
+        "y": 80,
         "w": 8,
         "h": 8
        },
@@ -4481,7 +5050,7 @@ data:
        ]
       },
       {
-       "id": 43,
+       "id": 47,
        "type": "timeseries",
        "title": "Latency, p99.9",
        "description": "The p99.9 latency of the slowest command type, measured since the server started.",
@@ -4512,7 +5081,7 @@ data:
        },
        "gridPos": {
         "x": 0,
-        "y": 79,
+        "y": 88,
         "w": 8,
         "h": 8
        },
@@ -4529,7 +5098,7 @@ data:
        ]
       },
       {
-       "id": 44,
+       "id": 48,
        "type": "timeseries",
        "title": "Network",
        "options": {
@@ -4559,7 +5128,7 @@ data:
        },
        "gridPos": {
         "x": 8,
-        "y": 79,
+        "y": 88,
         "w": 8,
         "h": 8
        },
@@ -4585,7 +5154,7 @@ data:
        ]
       },
       {
-       "id": 45,
+       "id": 49,
        "type": "timeseries",
        "title": "Resident memory (RSS)",
        "options": {
@@ -4615,7 +5184,7 @@ data:
        },
        "gridPos": {
         "x": 16,
-        "y": 79,
+        "y": 88,
         "w": 8,
         "h": 8
        },
@@ -4648,9 +5217,9 @@ spec:
     - ports:
         - port: 6379
           protocol: TCP
-        - port: 26379
+        - port: 6381
           protocol: TCP
-        - port: 6380
+        - port: 26379
           protocol: TCP
       to:
         - podSelector:
@@ -4721,7 +5290,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-03bddbdd
+  name: observed-verify-1ceabb6b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -4734,7 +5303,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-9b49dc8a observed-proxy-e302fbbb
+        cdk8s-redis-sentinel/verifies: observed-b33034e7 observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
@@ -4757,6 +5326,8 @@ spec:
               value: mymaster
             - name: SENTINEL_ADDRESSES
               value: observed-0:26379,observed-1:26379,observed-2:26379
+            - name: HOLDS_REPLIES
+              value: "yes"
             - name: SENTINEL_SERVICE
               value: observed-sentinel:26379
             - name: MASTER_SERVICE
@@ -4777,6 +5348,8 @@ spec:
               value: "8379"
             - name: MEMBER_AGENTS
               value: observed-0:8379,observed-1:8379,observed-2:8379
+            - name: USER_NAME
+              value: verification
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
@@ -4819,13 +5392,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-2d674fce
+                  name: observed-verify-37513c7f
               - configMap:
-                  name: observed-verify-cfc29315
+                  name: observed-verify-b98cce0a
         - name: password
           secret:
             defaultMode: 288
             items:
-              - key: password
+              - key: verification
                 path: password
-            secretName: observed-auth
+            secretName: observed-internal-auth

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-config-ebe9f1d9
+  name: production-config-ca54d8ff
 data:
   launch.sh: |
     #!/bin/sh
@@ -189,6 +189,9 @@ data:
 
     bind <bind-addresses>
     port <port>
+    # Clients connect to the relay, which uses this socket.
+    unixsocket <relay-socket>
+    unixsocketperm 600
     replica-announce-ip <own-address>
     replica-announce-port <announced-port>
     dir <data-directory>
@@ -197,8 +200,9 @@ data:
     <load-directives>
 
     requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
+    masteruser <replication-user>
     masterauth <replication-password>
 
     # Every server starts as a replica without a master, so an empty server cannot wipe the others.
@@ -206,10 +210,21 @@ data:
     replicaof <own-address> <closed-port>
     # Sentinel cannot promote this server until the agent raises the priority, after the first sync.
     replica-priority 0
+  sentinel-users.acl: |
+    user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
+    user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
+    user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
+    user cli:admin ~* &* +@all
+    user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
   sentinel.conf: |
     # The agent fills in the placeholders at each start. Passwords come from the mounted Secrets.
     bind <bind-addresses>
     port <port>
+    # If the pod has a gateway, it connects to this socket.
+    unixsocket <gateway-socket>
+    unixsocketperm 600
     dir <data-directory>
     sentinel myid <sentinel-id>
     sentinel announce-ip <own-address>
@@ -227,10 +242,12 @@ data:
     sentinel resolve-hostnames no
     sentinel deny-scripts-reconfig yes
 
-    requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in sentinel-users.acl, with hashes of their passwords. They replace requirepass, because Sentinel
+    # keeps this file on the volume.
     <acl-users>
+    sentinel sentinel-user <peer-user>
     sentinel sentinel-pass <peer-password>
+    sentinel auth-user mymaster <server-user>
     sentinel auth-pass mymaster <server-password>
 
     sentinel config-epoch mymaster <config-epoch>
@@ -270,7 +287,160 @@ data:
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
+  users.acl: |
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user gateway &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list
+    user replication -@all +ping +psync +sync +replconf
+    user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
+    user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
+    user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
+    user cli:admin ~* &* +@all
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: production
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: production
+  name: production-internal-auth
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: production
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: production
+  name: production-internal-auth
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - secrets
+    verbs:
+      - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - production-internal-auth
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: production
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: production
+  name: production-internal-auth
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: production-internal-auth
+subjects:
+  - kind: ServiceAccount
+    name: production-internal-auth
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: production
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: production
+  name: production-internal-auth-72d3f214
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secret
+        app.kubernetes.io/instance: production
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/topology: production
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - node
+            - /etc/redis-sentinel/program/create-secret.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: SECRET_NAME
+              value: production-internal-auth
+            - name: SECRET_KEY
+              value: password verification
+            - name: PASSWORD_LENGTH
+              value: "43"
+            - name: ACCOUNT_DIR
+              value: /var/run/secrets/kubernetes.io/serviceaccount
+            - name: LABELS
+              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"production","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"production"}'
+          image: docker.io/library/node:24.24.0-slim
+          name: create-secret
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/program
+              name: program
+              readOnly: true
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: production-internal-auth
+      volumes:
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: production-internal-auth-b2f090bc
 ---
 apiVersion: v1
 kind: Service
@@ -289,13 +459,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -305,11 +475,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -336,13 +510,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -352,11 +526,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -383,13 +561,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -399,11 +577,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -431,13 +613,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -447,11 +629,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -510,16 +696,22 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-883a2967
-      ConfigMap/production-agent-a98154c8
-      ConfigMap/production-agent-a2e0631b
-      ConfigMap/production-config-ebe9f1d9
-      ConfigMap/production-verify-2d674fce
-      ConfigMap/production-verify-cfc29315
-      Job.batch/production-verify-204dace1
+      ConfigMap/production-agent-23ffbaf2
+      ConfigMap/production-agent-843f07d7
+      ConfigMap/production-agent-ebc156b8
+      ConfigMap/production-config-ca54d8ff
+      ConfigMap/production-gateway-a8b7397e
+      ConfigMap/production-internal-auth-b2f090bc
+      ConfigMap/production-verify-37513c7f
+      ConfigMap/production-verify-b98cce0a
+      Job.batch/production-internal-auth-72d3f214
+      Job.batch/production-verify-b970509f
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
+      ServiceAccount/production-internal-auth
+      Role.rbac.authorization.k8s.io/production-internal-auth
+      RoleBinding.rbac.authorization.k8s.io/production-internal-auth
       Service/production-0
       Service/production-1
       Service/production-2
@@ -529,6 +721,7 @@ metadata:
       StatefulSet.apps/production
       PodDisruptionBudget.policy/production-servers
       NetworkPolicy.networking.k8s.io/production-servers
+      NetworkPolicy.networking.k8s.io/production-internal-auth
       NetworkPolicy.networking.k8s.io/production-verify
     cdk8s-redis-sentinel/summary: |-
       {
@@ -538,7 +731,7 @@ metadata:
           "clusterDomain": "cluster.local",
           "labels": {},
           "annotations": {},
-          "profile": "strict",
+          "profile": "durable",
           "servers": 3,
           "quorum": 2,
           "spread": {
@@ -552,14 +745,13 @@ metadata:
           },
           "writeSafety": {
             "minReplicasToWrite": 1,
-            "maxLag": "2000ms",
-            "flowControl": true
+            "maxLag": "2000ms"
           },
           "failover": {
             "downAfter": "3000ms",
             "failoverTimeout": "10000ms",
             "tiltPeriod": "5000ms",
-            "detectNodeLoss": false,
+            "detectNodeLoss": true,
             "switchOverOnSlowDisk": true,
             "pollPeriods": {
               "info": "1000ms",
@@ -585,7 +777,8 @@ metadata:
           "sentinelService": "production-sentinel:26379",
           "ports": [
             6379,
-            26379
+            26379,
+            6381
           ],
           "labels": {
             "cdk8s-redis-sentinel/client-production": "true"
@@ -598,7 +791,7 @@ metadata:
             "name": "production-auth",
             "key": "password"
           },
-          "waitReplicas": 1
+          "waitReplicas": 0
         },
         "warnings": []
       }
@@ -664,15 +857,23 @@ spec:
                   - /etc/redis-sentinel/config/switchover.sh
           name: redis
           ports:
-            - containerPort: 6379
-              name: redis
+            - containerPort: 6380
+              name: server
             - containerPort: 8379
               name: agent
             - containerPort: 8380
               name: role
             - containerPort: 8381
               name: peer
+            - containerPort: 8385
+              name: gateway
+            - containerPort: 6379
+              name: redis
+            - containerPort: 6381
+              name: read
             - containerPort: 26379
+              name: front
+            - containerPort: 26380
               name: sentinel
           readinessProbe:
             failureThreshold: 3
@@ -725,18 +926,22 @@ spec:
               value: mymaster
             - name: ENGINE
               value: redis
+            - name: PROTOCOL
+              value: "2"
             - name: PARTS
               value: server sentinel
             - name: REDIS_PORT
               value: "6379"
             - name: SENTINEL_PORT
-              value: "26379"
+              value: "26380"
             - name: AGENT_PORT
               value: "8379"
             - name: ROLE_PORT
               value: "8380"
             - name: PEER_PORT
               value: "8381"
+            - name: GATEWAY_PORT
+              value: "8385"
             - name: BIND
               value: "* -::*"
             - name: LOCAL
@@ -762,15 +967,15 @@ spec:
             - name: MAX_LAG
               value: "2"
             - name: FLOW_CONTROL
-              value: "yes"
+              value: "no"
             - name: STRICT
               value: "yes"
             - name: HOLDS_REPLIES
-              value: "no"
+              value: "yes"
             - name: SYNCS_WRITES
               value: "yes"
             - name: DETECT_NODE_LOSS
-              value: "no"
+              value: "yes"
             - name: SWITCH_OVER_ON_SLOW_DISK
               value: "yes"
             - name: GRACE
@@ -781,8 +986,14 @@ spec:
               value: "yes"
             - name: MEMORY_MIB
               value: "1024"
+            - name: INTERNAL_PASSWORD_FILE
+              value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: USERS_DIR
+              value: /etc/redis-sentinel/users
+            - name: KEPT_DIR
+              value: /run/redis-sentinel-agent
             - name: CONFIG_DIR
               value: /etc/redis-sentinel/config
             - name: DATA_DIR
@@ -816,13 +1027,80 @@ spec:
             - mountPath: /etc/redis-sentinel/config
               name: config
               readOnly: true
+            - mountPath: /etc/redis-sentinel/internal-auth
+              name: internal-auth
+              readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
               readOnly: true
+            - mountPath: /etc/redis-sentinel/users
+              name: users
+              readOnly: true
+            - mountPath: /run/redis-sentinel-agent
+              name: kept
             - mountPath: /data
               name: data
             - mountPath: /run/redis-sentinel
               name: run
+        - command:
+            - node
+            - --max-old-space-size=320
+            - --max-semi-space-size=4
+            - --v8-pool-size=1
+            - /etc/redis-sentinel/config/gateway.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: BIND
+              value: "*"
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+            - name: HOLDS_REPLIES
+              value: "yes"
+            - name: RELAY_BUFFER_BYTES
+              value: "25165824"
+            - name: RELAY_CONNECTIONS
+              value: "9462"
+            - name: SERVERS
+              value: production-0.$(NAMESPACE).svc.cluster.local. production-1.$(NAMESPACE).svc.cluster.local. production-2.$(NAMESPACE).svc.cluster.local.
+            - name: SENTINELS
+              value: production-0.$(NAMESPACE).svc.cluster.local. production-1.$(NAMESPACE).svc.cluster.local. production-2.$(NAMESPACE).svc.cluster.local.
+            - name: FRONT_CONNECTIONS
+              value: "4687"
+          image: docker.io/library/node:24.24.0-slim
+          livenessProbe:
+            failureThreshold: 4
+            httpGet:
+              path: /livez
+              port: 8385
+            initialDelaySeconds: 30
+            periodSeconds: 3
+            terminationGracePeriodSeconds: 1
+            timeoutSeconds: 3
+          name: gateway
+          resources:
+            limits:
+              memory: 384Mi
+            requests:
+              cpu: 100m
+              memory: 96Mi
+          restartPolicy: Always
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /run/redis-sentinel
+              name: run
+              readOnly: true
         - command:
             - /bin/sh
             - /etc/redis-sentinel/config/launch.sh
@@ -891,13 +1169,25 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-config-ebe9f1d9
+                  name: production-config-ca54d8ff
               - configMap:
-                  name: production-agent-883a2967
+                  name: production-agent-23ffbaf2
               - configMap:
-                  name: production-agent-a98154c8
+                  name: production-agent-843f07d7
               - configMap:
-                  name: production-agent-a2e0631b
+                  name: production-agent-ebc156b8
+              - configMap:
+                  name: production-gateway-a8b7397e
+        - name: internal-auth
+          secret:
+            defaultMode: 288
+            items:
+              - key: password
+                path: password
+              - key: cdk8s-redis-sentinel.owner
+                path: .owner
+            optional: false
+            secretName: production-internal-auth
         - name: auth
           secret:
             defaultMode: 288
@@ -906,6 +1196,20 @@ spec:
                 path: password
             optional: true
             secretName: production-auth
+        - name: users
+          projected:
+            defaultMode: 288
+            sources:
+              - secret:
+                  items:
+                    - key: verification
+                      path: verification
+                  name: production-internal-auth
+                  optional: true
+        - emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
+          name: kept
         - emptyDir:
             medium: Memory
             sizeLimit: 16Mi
@@ -961,6 +1265,8 @@ spec:
     - ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
           protocol: TCP
         - port: 6380
@@ -1009,9 +1315,9 @@ spec:
       ports:
         - port: 6379
           protocol: TCP
-        - port: 26379
+        - port: 6381
           protocol: TCP
-        - port: 6380
+        - port: 26379
           protocol: TCP
     - from:
         - podSelector:
@@ -1025,6 +1331,8 @@ spec:
               app.kubernetes.io/instance: production
               app.kubernetes.io/name: redis-sentinel
       ports:
+        - port: 6380
+          protocol: TCP
         - port: 26380
           protocol: TCP
         - port: 8381
@@ -1081,15 +1389,40 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
+  name: production-internal-auth
+spec:
+  egress:
+    - {}
+  podSelector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - secret
+    matchLabels:
+      app.kubernetes.io/instance: production
+      app.kubernetes.io/name: redis-sentinel
+  policyTypes:
+    - Ingress
+    - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: production
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: production
   name: production-verify
 spec:
   egress:
     - ports:
         - port: 6379
           protocol: TCP
-        - port: 26379
+        - port: 6381
           protocol: TCP
-        - port: 6380
+        - port: 26379
           protocol: TCP
       to:
         - podSelector:
@@ -1149,7 +1482,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-204dace1
+  name: production-verify-b970509f
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1162,7 +1495,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-4909c09b
+        cdk8s-redis-sentinel/verifies: production-a664ad7e
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
@@ -1185,6 +1518,8 @@ spec:
               value: mymaster
             - name: SENTINEL_ADDRESSES
               value: production-0:26379,production-1:26379,production-2:26379
+            - name: HOLDS_REPLIES
+              value: "yes"
             - name: SENTINEL_SERVICE
               value: production-sentinel:26379
             - name: EXPECTED_SERVERS
@@ -1201,6 +1536,8 @@ spec:
               value: "8379"
             - name: MEMBER_AGENTS
               value: production-0:8379,production-1:8379,production-2:8379
+            - name: USER_NAME
+              value: verification
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
@@ -1243,13 +1580,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-2d674fce
+                  name: production-verify-37513c7f
               - configMap:
-                  name: production-verify-cfc29315
+                  name: production-verify-b98cce0a
         - name: password
           secret:
             defaultMode: 288
             items:
-              - key: password
+              - key: verification
                 path: password
-            secretName: production-auth
+            secretName: production-internal-auth

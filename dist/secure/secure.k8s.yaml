@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-config-0b899548
+  name: secure-config-e3113586
 data:
   launch.sh: |
     #!/bin/sh
@@ -196,6 +196,9 @@ data:
     tls-auth-clients no
     tls-replication yes
     tls-protocols "TLSv1.2 TLSv1.3"
+    # Clients connect to the relay, which uses this socket.
+    unixsocket <relay-socket>
+    unixsocketperm 600
     replica-announce-ip <own-address>
     replica-announce-port <announced-port>
     dir <data-directory>
@@ -203,7 +206,8 @@ data:
     # 'replica-serve-stale-data no' until the first sync, and any settings that are needed to load the data files.
     <load-directives>
 
-    # The users in users.acl, with hashes of their passwords, replace requirepass.
+    # There is no requirepass, because the users in 'auth.users' replace the default user.
+    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
     masteruser <replication-user>
     masterauth <replication-password>
@@ -219,6 +223,7 @@ data:
     user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
     user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
     user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
+    user cli:admin ~* &* +@all
     user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
     user shop &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
   sentinel.conf: |
@@ -232,6 +237,9 @@ data:
     tls-auth-clients no
     tls-replication yes
     tls-protocols "TLSv1.2 TLSv1.3"
+    # If the pod has a gateway, it connects to this socket.
+    unixsocket <gateway-socket>
+    unixsocketperm 600
     dir <data-directory>
     sentinel myid <sentinel-id>
     sentinel announce-ip <own-address>
@@ -250,7 +258,8 @@ data:
     sentinel announce-hostnames yes
     sentinel deny-scripts-reconfig yes
 
-    # The users in sentinel-users.acl, with hashes of their passwords, replace requirepass.
+    # The users in sentinel-users.acl, with hashes of their passwords. They replace requirepass, because Sentinel
+    # keeps this file on the volume.
     <acl-users>
     sentinel sentinel-user <peer-user>
     sentinel sentinel-pass <peer-password>
@@ -297,13 +306,158 @@ data:
   users.acl: |
     user default off resetpass ~* &* +@all
     user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user gateway &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
-    user verification ~redis-sentinel:verification:* -@all +ping +info +role +hello +set +get +del +ttl +wait +config|get +client|setname
-    user shop ~shop:* &shop:* -@all +@all -@admin -@dangerous -function -script|debug +info +role
+    user cli:admin ~* &* +@all
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user shop ~shop:* &shop:* -@all +@all -@admin -@dangerous -function -script|debug +info +role -scan -randomkey -keys -client|tracking -flushdb -flushall -swapdb -georadius -georadiusbymember -pubsub -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex
 immutable: true
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: secure
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: secure
+  name: secure-internal-auth
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: secure
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: secure
+  name: secure-internal-auth
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - secrets
+    verbs:
+      - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - secure-internal-auth
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: secure
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: secure
+  name: secure-internal-auth
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: secure-internal-auth
+subjects:
+  - kind: ServiceAccount
+    name: secure-internal-auth
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: secure
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: secure
+  name: secure-internal-auth-2b5530a2
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secret
+        app.kubernetes.io/instance: secure
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/topology: secure
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - node
+            - /etc/redis-sentinel/program/create-secret.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: SECRET_NAME
+              value: secure-internal-auth
+            - name: SECRET_KEY
+              value: password verification
+            - name: PASSWORD_LENGTH
+              value: "43"
+            - name: ACCOUNT_DIR
+              value: /var/run/secrets/kubernetes.io/serviceaccount
+            - name: LABELS
+              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"secure","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"secure"}'
+          image: docker.io/library/node:24.24.0-slim
+          name: create-secret
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/program
+              name: program
+              readOnly: true
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: secure-internal-auth
+      volumes:
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: secure-internal-auth-b2f090bc
 ---
 apiVersion: v1
 kind: Service
@@ -322,13 +476,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -338,11 +492,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -369,13 +527,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -385,11 +543,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -416,13 +578,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -432,11 +594,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -464,13 +630,13 @@ spec:
       port: 6379
       targetPort: 6379
     - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6381
+    - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: 26379
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -480,11 +646,15 @@ spec:
       port: 8381
       targetPort: peer
     - appProtocol: tcp
-      name: master
+      name: member-redis
       port: 6380
-      targetPort: redis
+      targetPort: server
     - appProtocol: tcp
-      name: members
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
       port: 26380
       targetPort: sentinel
   publishNotReadyAddresses: true
@@ -547,16 +717,22 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-883a2967
-      ConfigMap/secure-agent-a98154c8
-      ConfigMap/secure-agent-a2e0631b
-      ConfigMap/secure-config-0b899548
-      ConfigMap/secure-verify-2d674fce
-      ConfigMap/secure-verify-cfc29315
-      Job.batch/secure-verify-bc0a6376
+      ConfigMap/secure-agent-23ffbaf2
+      ConfigMap/secure-agent-843f07d7
+      ConfigMap/secure-agent-ebc156b8
+      ConfigMap/secure-config-e3113586
+      ConfigMap/secure-gateway-a8b7397e
+      ConfigMap/secure-internal-auth-b2f090bc
+      ConfigMap/secure-verify-37513c7f
+      ConfigMap/secure-verify-b98cce0a
+      Job.batch/secure-internal-auth-2b5530a2
+      Job.batch/secure-verify-75fbbd62
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
+      ServiceAccount/secure-internal-auth
+      Role.rbac.authorization.k8s.io/secure-internal-auth
+      RoleBinding.rbac.authorization.k8s.io/secure-internal-auth
       Service/secure-0
       Service/secure-1
       Service/secure-2
@@ -566,6 +742,7 @@ metadata:
       StatefulSet.apps/secure
       PodDisruptionBudget.policy/secure-servers
       NetworkPolicy.networking.k8s.io/secure-servers
+      NetworkPolicy.networking.k8s.io/secure-internal-auth
       NetworkPolicy.networking.k8s.io/secure-verify
     cdk8s-redis-sentinel/summary: |-
       {
@@ -575,7 +752,7 @@ metadata:
           "clusterDomain": "cluster.local",
           "labels": {},
           "annotations": {},
-          "profile": "strict",
+          "profile": "durable",
           "servers": 3,
           "quorum": 2,
           "spread": {
@@ -589,14 +766,13 @@ metadata:
           },
           "writeSafety": {
             "minReplicasToWrite": 1,
-            "maxLag": "2000ms",
-            "flowControl": true
+            "maxLag": "2000ms"
           },
           "failover": {
             "downAfter": "3000ms",
             "failoverTimeout": "10000ms",
             "tiltPeriod": "5000ms",
-            "detectNodeLoss": false,
+            "detectNodeLoss": true,
             "switchOverOnSlowDisk": true,
             "pollPeriods": {
               "info": "1000ms",
@@ -622,7 +798,8 @@ metadata:
           "sentinelService": "secure-sentinel:26379",
           "ports": [
             6379,
-            26379
+            26379,
+            6381
           ],
           "labels": {
             "cdk8s-redis-sentinel/client-secure": "true"
@@ -643,7 +820,7 @@ metadata:
             },
             "clients": "none"
           },
-          "waitReplicas": 1
+          "waitReplicas": 0
         },
         "warnings": []
       }
@@ -709,15 +886,23 @@ spec:
                   - /etc/redis-sentinel/config/switchover.sh
           name: redis
           ports:
-            - containerPort: 6379
-              name: redis
+            - containerPort: 6380
+              name: server
             - containerPort: 8379
               name: agent
             - containerPort: 8380
               name: role
             - containerPort: 8381
               name: peer
+            - containerPort: 8385
+              name: gateway
+            - containerPort: 6379
+              name: redis
+            - containerPort: 6381
+              name: read
             - containerPort: 26379
+              name: front
+            - containerPort: 26380
               name: sentinel
           readinessProbe:
             failureThreshold: 3
@@ -753,7 +938,7 @@ spec:
               subPath: hosts
         - command:
             - /redis_exporter
-            - -redis.addr=rediss://127.0.0.1:6379
+            - -redis.addr=rediss://127.0.0.1:6380
             - -redis.password-file=/run/redis-sentinel-exporter/passwords.json
             - -tls-ca-cert-file=/etc/redis-sentinel/tls/ca.crt
             - -redis.user=exporter
@@ -812,18 +997,22 @@ spec:
               value: mymaster
             - name: ENGINE
               value: redis
+            - name: PROTOCOL
+              value: "2"
             - name: PARTS
               value: server sentinel
             - name: REDIS_PORT
               value: "6379"
             - name: SENTINEL_PORT
-              value: "26379"
+              value: "26380"
             - name: AGENT_PORT
               value: "8379"
             - name: ROLE_PORT
               value: "8380"
             - name: PEER_PORT
               value: "8381"
+            - name: GATEWAY_PORT
+              value: "8385"
             - name: BIND
               value: "* -::*"
             - name: LOCAL
@@ -849,15 +1038,15 @@ spec:
             - name: MAX_LAG
               value: "2"
             - name: FLOW_CONTROL
-              value: "yes"
+              value: "no"
             - name: STRICT
               value: "yes"
             - name: HOLDS_REPLIES
-              value: "no"
+              value: "yes"
             - name: SYNCS_WRITES
               value: "yes"
             - name: DETECT_NODE_LOSS
-              value: "no"
+              value: "yes"
             - name: SWITCH_OVER_ON_SLOW_DISK
               value: "yes"
             - name: GRACE
@@ -868,14 +1057,14 @@ spec:
               value: "yes"
             - name: MEMORY_MIB
               value: "1024"
+            - name: INTERNAL_PASSWORD_FILE
+              value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
             - name: USERS_DIR
               value: /etc/redis-sentinel/users
             - name: KEPT_DIR
               value: /run/redis-sentinel-agent
-            - name: DEFAULT_USER
-              value: closed
             - name: TLS_DIR
               value: /etc/redis-sentinel/tls
             - name: TLS_CLIENTS
@@ -924,6 +1113,9 @@ spec:
             - mountPath: /etc/redis-sentinel/config
               name: config
               readOnly: true
+            - mountPath: /etc/redis-sentinel/internal-auth
+              name: internal-auth
+              readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
               readOnly: true
@@ -941,6 +1133,67 @@ spec:
               name: run
             - mountPath: /run/redis-sentinel-exporter
               name: exporter
+        - command:
+            - node
+            - --max-old-space-size=704
+            - --max-semi-space-size=4
+            - --v8-pool-size=1
+            - /etc/redis-sentinel/config/gateway.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: BIND
+              value: "*"
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+            - name: HOLDS_REPLIES
+              value: "yes"
+            - name: RELAY_BUFFER_BYTES
+              value: "50331648"
+            - name: RELAY_CONNECTIONS
+              value: "4436"
+            - name: TLS_CLIENTS
+              value: none
+            - name: SERVERS
+              value: secure-0.$(NAMESPACE).svc.cluster.local. secure-1.$(NAMESPACE).svc.cluster.local. secure-2.$(NAMESPACE).svc.cluster.local.
+            - name: SENTINELS
+              value: secure-0.$(NAMESPACE).svc.cluster.local. secure-1.$(NAMESPACE).svc.cluster.local. secure-2.$(NAMESPACE).svc.cluster.local.
+            - name: FRONT_CONNECTIONS
+              value: "4687"
+          image: docker.io/library/node:24.24.0-slim
+          livenessProbe:
+            failureThreshold: 4
+            httpGet:
+              path: /livez
+              port: 8385
+            initialDelaySeconds: 30
+            periodSeconds: 3
+            terminationGracePeriodSeconds: 1
+            timeoutSeconds: 3
+          name: gateway
+          resources:
+            limits:
+              memory: 768Mi
+            requests:
+              cpu: 100m
+              memory: 96Mi
+          restartPolicy: Always
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /run/redis-sentinel
+              name: run
+              readOnly: true
         - command:
             - /bin/sh
             - /etc/redis-sentinel/config/launch.sh
@@ -1013,13 +1266,25 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-0b899548
+                  name: secure-config-e3113586
               - configMap:
-                  name: secure-agent-883a2967
+                  name: secure-agent-23ffbaf2
               - configMap:
-                  name: secure-agent-a98154c8
+                  name: secure-agent-843f07d7
               - configMap:
-                  name: secure-agent-a2e0631b
+                  name: secure-agent-ebc156b8
+              - configMap:
+                  name: secure-gateway-a8b7397e
+        - name: internal-auth
+          secret:
+            defaultMode: 288
+            items:
+              - key: password
+                path: password
+              - key: cdk8s-redis-sentinel.owner
+                path: .owner
+            optional: false
+            secretName: secure-internal-auth
         - name: auth
           secret:
             defaultMode: 288
@@ -1036,9 +1301,13 @@ spec:
                   items:
                     - key: shop
                       path: shop
+                  name: secure-auth
+                  optional: true
+              - secret:
+                  items:
                     - key: verification
                       path: verification
-                  name: secure-auth
+                  name: secure-internal-auth
                   optional: true
         - emptyDir:
             medium: Memory
@@ -1115,6 +1384,8 @@ spec:
     - ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
           protocol: TCP
         - port: 6380
@@ -1163,9 +1434,9 @@ spec:
       ports:
         - port: 6379
           protocol: TCP
-        - port: 26379
+        - port: 6381
           protocol: TCP
-        - port: 6380
+        - port: 26379
           protocol: TCP
     - from:
         - podSelector:
@@ -1179,6 +1450,8 @@ spec:
               app.kubernetes.io/instance: secure
               app.kubernetes.io/name: redis-sentinel
       ports:
+        - port: 6380
+          protocol: TCP
         - port: 26380
           protocol: TCP
         - port: 8381
@@ -1235,15 +1508,40 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
+  name: secure-internal-auth
+spec:
+  egress:
+    - {}
+  podSelector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - secret
+    matchLabels:
+      app.kubernetes.io/instance: secure
+      app.kubernetes.io/name: redis-sentinel
+  policyTypes:
+    - Ingress
+    - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: secure
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: secure
   name: secure-verify
 spec:
   egress:
     - ports:
         - port: 6379
           protocol: TCP
-        - port: 26379
+        - port: 6381
           protocol: TCP
-        - port: 6380
+        - port: 26379
           protocol: TCP
       to:
         - podSelector:
@@ -1303,7 +1601,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-bc0a6376
+  name: secure-verify-75fbbd62
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1316,7 +1614,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-9e414554
+        cdk8s-redis-sentinel/verifies: secure-0aa266a4
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
@@ -1343,6 +1641,8 @@ spec:
               value: mymaster
             - name: SENTINEL_ADDRESSES
               value: secure-0.$(NAMESPACE).svc.cluster.local:26379,secure-1.$(NAMESPACE).svc.cluster.local:26379,secure-2.$(NAMESPACE).svc.cluster.local:26379
+            - name: HOLDS_REPLIES
+              value: "yes"
             - name: SENTINEL_SERVICE
               value: secure-sentinel:26379
             - name: EXPECTED_SERVERS
@@ -1408,16 +1708,16 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-2d674fce
+                  name: secure-verify-37513c7f
               - configMap:
-                  name: secure-verify-cfc29315
+                  name: secure-verify-b98cce0a
         - name: password
           secret:
             defaultMode: 288
             items:
               - key: verification
                 path: password
-            secretName: secure-auth
+            secretName: secure-internal-auth
         - name: tls
           secret:
             defaultMode: 288

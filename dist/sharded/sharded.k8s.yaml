@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-a
-  name: shard-a-config-91ca376a
+  name: shard-a-config-fa904e8a
 data:
   launch.sh: |
     #!/bin/sh
@@ -195,8 +195,9 @@ data:
     <load-directives>
 
     requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
+    masteruser <replication-user>
     masterauth <replication-password>
 
     # Every server starts as a replica without a master, so an empty server cannot wipe the others.
@@ -204,10 +205,21 @@ data:
     replicaof <own-address> <closed-port>
     # Sentinel cannot promote this server until the agent raises the priority, after the first sync.
     replica-priority 0
+  sentinel-users.acl: |
+    user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
+    user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
+    user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
+    user cli:admin ~* &* +@all
+    user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
   sentinel.conf: |
     # The agent fills in the placeholders at each start. Passwords come from the mounted Secrets.
     bind <bind-addresses>
     port <port>
+    # If the pod has a gateway, it connects to this socket.
+    unixsocket <gateway-socket>
+    unixsocketperm 600
     dir <data-directory>
     sentinel myid <sentinel-id>
     sentinel announce-ip <own-address>
@@ -225,10 +237,12 @@ data:
     sentinel resolve-hostnames no
     sentinel deny-scripts-reconfig yes
 
-    requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in sentinel-users.acl, with hashes of their passwords. They replace requirepass, because Sentinel
+    # keeps this file on the volume.
     <acl-users>
+    sentinel sentinel-user <peer-user>
     sentinel sentinel-pass <peer-password>
+    sentinel auth-user mymaster <server-user>
     sentinel auth-pass mymaster <server-password>
 
     sentinel config-epoch mymaster <config-epoch>
@@ -268,7 +282,159 @@ data:
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
+  users.acl: |
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user replication -@all +ping +psync +sync +replconf
+    user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
+    user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
+    user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
+    user cli:admin ~* &* +@all
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-a
+  name: shard-a-internal-auth
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-a
+  name: shard-a-internal-auth
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - secrets
+    verbs:
+      - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - shard-a-internal-auth
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-a
+  name: shard-a-internal-auth
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: shard-a-internal-auth
+subjects:
+  - kind: ServiceAccount
+    name: shard-a-internal-auth
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-a
+  name: shard-a-internal-auth-90e819d1
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secret
+        app.kubernetes.io/instance: shard-a
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/topology: shard-a
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - node
+            - /etc/redis-sentinel/program/create-secret.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: SECRET_NAME
+              value: shard-a-internal-auth
+            - name: SECRET_KEY
+              value: password verification
+            - name: PASSWORD_LENGTH
+              value: "43"
+            - name: ACCOUNT_DIR
+              value: /var/run/secrets/kubernetes.io/serviceaccount
+            - name: LABELS
+              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"shard-a","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"shard-a"}'
+          image: docker.io/library/node:24.24.0-slim
+          name: create-secret
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/program
+              name: program
+              readOnly: true
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: shard-a-internal-auth
+      volumes:
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: shard-a-internal-auth-b2f090bc
 ---
 apiVersion: v1
 kind: Service
@@ -285,15 +451,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -302,6 +468,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -324,15 +502,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -341,6 +519,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -363,15 +553,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -380,6 +570,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -403,15 +605,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -420,6 +622,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -442,7 +656,7 @@ spec:
     - appProtocol: tcp
       name: sentinel
       port: 26379
-      targetPort: sentinel
+      targetPort: 26379
   selector:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: shard-a
@@ -476,13 +690,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-883a2967
-      ConfigMap/shard-a-agent-a98154c8
-      ConfigMap/shard-a-agent-a2e0631b
-      ConfigMap/shard-a-config-91ca376a
+      ConfigMap/shard-a-agent-23ffbaf2
+      ConfigMap/shard-a-agent-843f07d7
+      ConfigMap/shard-a-agent-ebc156b8
+      ConfigMap/shard-a-config-fa904e8a
+      ConfigMap/shard-a-internal-auth-b2f090bc
+      Job.batch/shard-a-internal-auth-90e819d1
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-a-servers
+      ServiceAccount/shard-a-internal-auth
+      Role.rbac.authorization.k8s.io/shard-a-internal-auth
+      RoleBinding.rbac.authorization.k8s.io/shard-a-internal-auth
       Service/shard-a-0
       Service/shard-a-1
       Service/shard-a-2
@@ -492,6 +711,7 @@ metadata:
       StatefulSet.apps/shard-a
       PodDisruptionBudget.policy/shard-a-servers
       NetworkPolicy.networking.k8s.io/shard-a-servers
+      NetworkPolicy.networking.k8s.io/shard-a-internal-auth
     cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
@@ -541,7 +761,8 @@ metadata:
           "sentinelService": "shard-a-sentinel:26379",
           "ports": [
             6379,
-            26379
+            26379,
+            6381
           ],
           "labels": {
             "cdk8s-redis-sentinel/client-shard-a": "true"
@@ -623,7 +844,7 @@ spec:
           name: redis
           ports:
             - containerPort: 6379
-              name: redis
+              name: server
             - containerPort: 8379
               name: agent
             - containerPort: 8380
@@ -685,6 +906,8 @@ spec:
               value: mymaster
             - name: ENGINE
               value: redis
+            - name: PROTOCOL
+              value: "2"
             - name: PARTS
               value: server sentinel
             - name: REDIS_PORT
@@ -741,8 +964,14 @@ spec:
               value: "no"
             - name: MEMORY_MIB
               value: "512"
+            - name: INTERNAL_PASSWORD_FILE
+              value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: USERS_DIR
+              value: /etc/redis-sentinel/users
+            - name: KEPT_DIR
+              value: /run/redis-sentinel-agent
             - name: CONFIG_DIR
               value: /etc/redis-sentinel/config
             - name: DATA_DIR
@@ -776,9 +1005,17 @@ spec:
             - mountPath: /etc/redis-sentinel/config
               name: config
               readOnly: true
+            - mountPath: /etc/redis-sentinel/internal-auth
+              name: internal-auth
+              readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
               readOnly: true
+            - mountPath: /etc/redis-sentinel/users
+              name: users
+              readOnly: true
+            - mountPath: /run/redis-sentinel-agent
+              name: kept
             - mountPath: /data
               name: data
             - mountPath: /run/redis-sentinel
@@ -851,13 +1088,23 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-a-config-91ca376a
+                  name: shard-a-config-fa904e8a
               - configMap:
-                  name: shard-a-agent-883a2967
+                  name: shard-a-agent-23ffbaf2
               - configMap:
-                  name: shard-a-agent-a98154c8
+                  name: shard-a-agent-843f07d7
               - configMap:
-                  name: shard-a-agent-a2e0631b
+                  name: shard-a-agent-ebc156b8
+        - name: internal-auth
+          secret:
+            defaultMode: 288
+            items:
+              - key: password
+                path: password
+              - key: cdk8s-redis-sentinel.owner
+                path: .owner
+            optional: false
+            secretName: shard-a-internal-auth
         - name: auth
           secret:
             defaultMode: 288
@@ -866,6 +1113,20 @@ spec:
                 path: password
             optional: true
             secretName: shard-a-auth
+        - name: users
+          projected:
+            defaultMode: 288
+            sources:
+              - secret:
+                  items:
+                    - key: verification
+                      path: verification
+                  name: shard-a-internal-auth
+                  optional: true
+        - emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
+          name: kept
         - emptyDir:
             medium: Memory
             sizeLimit: 16Mi
@@ -909,7 +1170,13 @@ spec:
     - ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
+          protocol: TCP
+        - port: 6380
+          protocol: TCP
+        - port: 26380
           protocol: TCP
         - port: 8379
           protocol: TCP
@@ -953,7 +1220,27 @@ spec:
       ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-a
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 6380
+          protocol: TCP
+        - port: 26380
+          protocol: TCP
+        - port: 8381
           protocol: TCP
     - from:
         - podSelector:
@@ -985,20 +1272,6 @@ spec:
       ports:
         - port: 8380
           protocol: TCP
-    - from:
-        - podSelector:
-            matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values:
-                  - server
-                  - sentinel
-            matchLabels:
-              app.kubernetes.io/instance: shard-a
-              app.kubernetes.io/name: redis-sentinel
-      ports:
-        - port: 8381
-          protocol: TCP
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -1006,6 +1279,31 @@ spec:
         values:
           - server
           - sentinel
+    matchLabels:
+      app.kubernetes.io/instance: shard-a
+      app.kubernetes.io/name: redis-sentinel
+  policyTypes:
+    - Ingress
+    - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-a
+  name: shard-a-internal-auth
+spec:
+  egress:
+    - {}
+  podSelector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - secret
     matchLabels:
       app.kubernetes.io/instance: shard-a
       app.kubernetes.io/name: redis-sentinel
@@ -1038,7 +1336,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-b
-  name: shard-b-config-91ca376a
+  name: shard-b-config-fa904e8a
 data:
   launch.sh: |
     #!/bin/sh
@@ -1210,8 +1508,9 @@ data:
     <load-directives>
 
     requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
+    masteruser <replication-user>
     masterauth <replication-password>
 
     # Every server starts as a replica without a master, so an empty server cannot wipe the others.
@@ -1219,10 +1518,21 @@ data:
     replicaof <own-address> <closed-port>
     # Sentinel cannot promote this server until the agent raises the priority, after the first sync.
     replica-priority 0
+  sentinel-users.acl: |
+    user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
+    user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
+    user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
+    user cli:admin ~* &* +@all
+    user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
   sentinel.conf: |
     # The agent fills in the placeholders at each start. Passwords come from the mounted Secrets.
     bind <bind-addresses>
     port <port>
+    # If the pod has a gateway, it connects to this socket.
+    unixsocket <gateway-socket>
+    unixsocketperm 600
     dir <data-directory>
     sentinel myid <sentinel-id>
     sentinel announce-ip <own-address>
@@ -1240,10 +1550,12 @@ data:
     sentinel resolve-hostnames no
     sentinel deny-scripts-reconfig yes
 
-    requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in sentinel-users.acl, with hashes of their passwords. They replace requirepass, because Sentinel
+    # keeps this file on the volume.
     <acl-users>
+    sentinel sentinel-user <peer-user>
     sentinel sentinel-pass <peer-password>
+    sentinel auth-user mymaster <server-user>
     sentinel auth-pass mymaster <server-password>
 
     sentinel config-epoch mymaster <config-epoch>
@@ -1283,7 +1595,159 @@ data:
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
+  users.acl: |
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user replication -@all +ping +psync +sync +replconf
+    user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
+    user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
+    user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
+    user cli:admin ~* &* +@all
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-b
+  name: shard-b-internal-auth
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-b
+  name: shard-b-internal-auth
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - secrets
+    verbs:
+      - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - shard-b-internal-auth
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-b
+  name: shard-b-internal-auth
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: shard-b-internal-auth
+subjects:
+  - kind: ServiceAccount
+    name: shard-b-internal-auth
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-b
+  name: shard-b-internal-auth-0faf8061
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secret
+        app.kubernetes.io/instance: shard-b
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/topology: shard-b
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - node
+            - /etc/redis-sentinel/program/create-secret.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: SECRET_NAME
+              value: shard-b-internal-auth
+            - name: SECRET_KEY
+              value: password verification
+            - name: PASSWORD_LENGTH
+              value: "43"
+            - name: ACCOUNT_DIR
+              value: /var/run/secrets/kubernetes.io/serviceaccount
+            - name: LABELS
+              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"shard-b","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"shard-b"}'
+          image: docker.io/library/node:24.24.0-slim
+          name: create-secret
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/program
+              name: program
+              readOnly: true
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: shard-b-internal-auth
+      volumes:
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: shard-b-internal-auth-b2f090bc
 ---
 apiVersion: v1
 kind: Service
@@ -1300,15 +1764,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -1317,6 +1781,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -1339,15 +1815,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -1356,6 +1832,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -1378,15 +1866,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -1395,6 +1883,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -1418,15 +1918,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -1435,6 +1935,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -1457,7 +1969,7 @@ spec:
     - appProtocol: tcp
       name: sentinel
       port: 26379
-      targetPort: sentinel
+      targetPort: 26379
   selector:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: shard-b
@@ -1491,13 +2003,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-883a2967
-      ConfigMap/shard-b-agent-a98154c8
-      ConfigMap/shard-b-agent-a2e0631b
-      ConfigMap/shard-b-config-91ca376a
+      ConfigMap/shard-b-agent-23ffbaf2
+      ConfigMap/shard-b-agent-843f07d7
+      ConfigMap/shard-b-agent-ebc156b8
+      ConfigMap/shard-b-config-fa904e8a
+      ConfigMap/shard-b-internal-auth-b2f090bc
+      Job.batch/shard-b-internal-auth-0faf8061
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-b-servers
+      ServiceAccount/shard-b-internal-auth
+      Role.rbac.authorization.k8s.io/shard-b-internal-auth
+      RoleBinding.rbac.authorization.k8s.io/shard-b-internal-auth
       Service/shard-b-0
       Service/shard-b-1
       Service/shard-b-2
@@ -1507,6 +2024,7 @@ metadata:
       StatefulSet.apps/shard-b
       PodDisruptionBudget.policy/shard-b-servers
       NetworkPolicy.networking.k8s.io/shard-b-servers
+      NetworkPolicy.networking.k8s.io/shard-b-internal-auth
     cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
@@ -1556,7 +2074,8 @@ metadata:
           "sentinelService": "shard-b-sentinel:26379",
           "ports": [
             6379,
-            26379
+            26379,
+            6381
           ],
           "labels": {
             "cdk8s-redis-sentinel/client-shard-b": "true"
@@ -1638,7 +2157,7 @@ spec:
           name: redis
           ports:
             - containerPort: 6379
-              name: redis
+              name: server
             - containerPort: 8379
               name: agent
             - containerPort: 8380
@@ -1700,6 +2219,8 @@ spec:
               value: mymaster
             - name: ENGINE
               value: redis
+            - name: PROTOCOL
+              value: "2"
             - name: PARTS
               value: server sentinel
             - name: REDIS_PORT
@@ -1756,8 +2277,14 @@ spec:
               value: "no"
             - name: MEMORY_MIB
               value: "512"
+            - name: INTERNAL_PASSWORD_FILE
+              value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: USERS_DIR
+              value: /etc/redis-sentinel/users
+            - name: KEPT_DIR
+              value: /run/redis-sentinel-agent
             - name: CONFIG_DIR
               value: /etc/redis-sentinel/config
             - name: DATA_DIR
@@ -1791,9 +2318,17 @@ spec:
             - mountPath: /etc/redis-sentinel/config
               name: config
               readOnly: true
+            - mountPath: /etc/redis-sentinel/internal-auth
+              name: internal-auth
+              readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
               readOnly: true
+            - mountPath: /etc/redis-sentinel/users
+              name: users
+              readOnly: true
+            - mountPath: /run/redis-sentinel-agent
+              name: kept
             - mountPath: /data
               name: data
             - mountPath: /run/redis-sentinel
@@ -1866,13 +2401,23 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-b-config-91ca376a
+                  name: shard-b-config-fa904e8a
               - configMap:
-                  name: shard-b-agent-883a2967
+                  name: shard-b-agent-23ffbaf2
               - configMap:
-                  name: shard-b-agent-a98154c8
+                  name: shard-b-agent-843f07d7
               - configMap:
-                  name: shard-b-agent-a2e0631b
+                  name: shard-b-agent-ebc156b8
+        - name: internal-auth
+          secret:
+            defaultMode: 288
+            items:
+              - key: password
+                path: password
+              - key: cdk8s-redis-sentinel.owner
+                path: .owner
+            optional: false
+            secretName: shard-b-internal-auth
         - name: auth
           secret:
             defaultMode: 288
@@ -1881,6 +2426,20 @@ spec:
                 path: password
             optional: true
             secretName: shard-b-auth
+        - name: users
+          projected:
+            defaultMode: 288
+            sources:
+              - secret:
+                  items:
+                    - key: verification
+                      path: verification
+                  name: shard-b-internal-auth
+                  optional: true
+        - emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
+          name: kept
         - emptyDir:
             medium: Memory
             sizeLimit: 16Mi
@@ -1924,7 +2483,13 @@ spec:
     - ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
+          protocol: TCP
+        - port: 6380
+          protocol: TCP
+        - port: 26380
           protocol: TCP
         - port: 8379
           protocol: TCP
@@ -1968,7 +2533,27 @@ spec:
       ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-b
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 6380
+          protocol: TCP
+        - port: 26380
+          protocol: TCP
+        - port: 8381
           protocol: TCP
     - from:
         - podSelector:
@@ -2000,20 +2585,6 @@ spec:
       ports:
         - port: 8380
           protocol: TCP
-    - from:
-        - podSelector:
-            matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values:
-                  - server
-                  - sentinel
-            matchLabels:
-              app.kubernetes.io/instance: shard-b
-              app.kubernetes.io/name: redis-sentinel
-      ports:
-        - port: 8381
-          protocol: TCP
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -2021,6 +2592,31 @@ spec:
         values:
           - server
           - sentinel
+    matchLabels:
+      app.kubernetes.io/instance: shard-b
+      app.kubernetes.io/name: redis-sentinel
+  policyTypes:
+    - Ingress
+    - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-b
+  name: shard-b-internal-auth
+spec:
+  egress:
+    - {}
+  podSelector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - secret
     matchLabels:
       app.kubernetes.io/instance: shard-b
       app.kubernetes.io/name: redis-sentinel
@@ -2053,7 +2649,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-c
-  name: shard-c-config-91ca376a
+  name: shard-c-config-fa904e8a
 data:
   launch.sh: |
     #!/bin/sh
@@ -2225,8 +2821,9 @@ data:
     <load-directives>
 
     requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
+    masteruser <replication-user>
     masterauth <replication-password>
 
     # Every server starts as a replica without a master, so an empty server cannot wipe the others.
@@ -2234,10 +2831,21 @@ data:
     replicaof <own-address> <closed-port>
     # Sentinel cannot promote this server until the agent raises the priority, after the first sync.
     replica-priority 0
+  sentinel-users.acl: |
+    user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
+    user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
+    user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
+    user cli:admin ~* &* +@all
+    user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
   sentinel.conf: |
     # The agent fills in the placeholders at each start. Passwords come from the mounted Secrets.
     bind <bind-addresses>
     port <port>
+    # If the pod has a gateway, it connects to this socket.
+    unixsocket <gateway-socket>
+    unixsocketperm 600
     dir <data-directory>
     sentinel myid <sentinel-id>
     sentinel announce-ip <own-address>
@@ -2255,10 +2863,12 @@ data:
     sentinel resolve-hostnames no
     sentinel deny-scripts-reconfig yes
 
-    requirepass <password>
-    # The 'user' lines, if any: internal users, forbidden commands, and a second password during a rotation.
+    # The users in sentinel-users.acl, with hashes of their passwords. They replace requirepass, because Sentinel
+    # keeps this file on the volume.
     <acl-users>
+    sentinel sentinel-user <peer-user>
     sentinel sentinel-pass <peer-password>
+    sentinel auth-user mymaster <server-user>
     sentinel auth-pass mymaster <server-password>
 
     sentinel config-epoch mymaster <config-epoch>
@@ -2298,7 +2908,159 @@ data:
       sleep 0.1
     done
     rm -f "$at.asked" "$at.done"
+  users.acl: |
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user replication -@all +ping +psync +sync +replconf
+    user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
+    user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
+    user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
+    user cli:admin ~* &* +@all
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-c
+  name: shard-c-internal-auth
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-c
+  name: shard-c-internal-auth
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - secrets
+    verbs:
+      - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - shard-c-internal-auth
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-c
+  name: shard-c-internal-auth
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: shard-c-internal-auth
+subjects:
+  - kind: ServiceAccount
+    name: shard-c-internal-auth
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-c
+  name: shard-c-internal-auth-d9686d1e
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secret
+        app.kubernetes.io/instance: shard-c
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/topology: shard-c
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - node
+            - /etc/redis-sentinel/program/create-secret.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: SECRET_NAME
+              value: shard-c-internal-auth
+            - name: SECRET_KEY
+              value: password verification
+            - name: PASSWORD_LENGTH
+              value: "43"
+            - name: ACCOUNT_DIR
+              value: /var/run/secrets/kubernetes.io/serviceaccount
+            - name: LABELS
+              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"shard-c","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"shard-c"}'
+          image: docker.io/library/node:24.24.0-slim
+          name: create-secret
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/program
+              name: program
+              readOnly: true
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: shard-c-internal-auth
+      volumes:
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: shard-c-internal-auth-b2f090bc
 ---
 apiVersion: v1
 kind: Service
@@ -2315,15 +3077,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -2332,6 +3094,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -2354,15 +3128,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -2371,6 +3145,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -2393,15 +3179,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -2410,6 +3196,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -2433,15 +3231,15 @@ spec:
     - appProtocol: tcp
       name: redis
       port: 6379
-      targetPort: redis
+      targetPort: 6379
+    - appProtocol: tcp
+      name: read
+      port: 6381
+      targetPort: 6379
     - appProtocol: tcp
       name: role
       port: 8380
       targetPort: role
-    - appProtocol: tcp
-      name: sentinel
-      port: 26379
-      targetPort: sentinel
     - appProtocol: tcp
       name: agent
       port: 8379
@@ -2450,6 +3248,18 @@ spec:
       name: peer
       port: 8381
       targetPort: peer
+    - appProtocol: tcp
+      name: member-redis
+      port: 6380
+      targetPort: server
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: 26379
+    - appProtocol: tcp
+      name: member-sentinel
+      port: 26380
+      targetPort: sentinel
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -2472,7 +3282,7 @@ spec:
     - appProtocol: tcp
       name: sentinel
       port: 26379
-      targetPort: sentinel
+      targetPort: 26379
   selector:
     app.kubernetes.io/component: server
     app.kubernetes.io/instance: shard-c
@@ -2506,13 +3316,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-883a2967
-      ConfigMap/shard-c-agent-a98154c8
-      ConfigMap/shard-c-agent-a2e0631b
-      ConfigMap/shard-c-config-91ca376a
+      ConfigMap/shard-c-agent-23ffbaf2
+      ConfigMap/shard-c-agent-843f07d7
+      ConfigMap/shard-c-agent-ebc156b8
+      ConfigMap/shard-c-config-fa904e8a
+      ConfigMap/shard-c-internal-auth-b2f090bc
+      Job.batch/shard-c-internal-auth-d9686d1e
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-c-servers
+      ServiceAccount/shard-c-internal-auth
+      Role.rbac.authorization.k8s.io/shard-c-internal-auth
+      RoleBinding.rbac.authorization.k8s.io/shard-c-internal-auth
       Service/shard-c-0
       Service/shard-c-1
       Service/shard-c-2
@@ -2522,6 +3337,7 @@ metadata:
       StatefulSet.apps/shard-c
       PodDisruptionBudget.policy/shard-c-servers
       NetworkPolicy.networking.k8s.io/shard-c-servers
+      NetworkPolicy.networking.k8s.io/shard-c-internal-auth
     cdk8s-redis-sentinel/summary: |-
       {
         "version": 1,
@@ -2571,7 +3387,8 @@ metadata:
           "sentinelService": "shard-c-sentinel:26379",
           "ports": [
             6379,
-            26379
+            26379,
+            6381
           ],
           "labels": {
             "cdk8s-redis-sentinel/client-shard-c": "true"
@@ -2653,7 +3470,7 @@ spec:
           name: redis
           ports:
             - containerPort: 6379
-              name: redis
+              name: server
             - containerPort: 8379
               name: agent
             - containerPort: 8380
@@ -2715,6 +3532,8 @@ spec:
               value: mymaster
             - name: ENGINE
               value: redis
+            - name: PROTOCOL
+              value: "2"
             - name: PARTS
               value: server sentinel
             - name: REDIS_PORT
@@ -2771,8 +3590,14 @@ spec:
               value: "no"
             - name: MEMORY_MIB
               value: "512"
+            - name: INTERNAL_PASSWORD_FILE
+              value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: USERS_DIR
+              value: /etc/redis-sentinel/users
+            - name: KEPT_DIR
+              value: /run/redis-sentinel-agent
             - name: CONFIG_DIR
               value: /etc/redis-sentinel/config
             - name: DATA_DIR
@@ -2806,9 +3631,17 @@ spec:
             - mountPath: /etc/redis-sentinel/config
               name: config
               readOnly: true
+            - mountPath: /etc/redis-sentinel/internal-auth
+              name: internal-auth
+              readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
               readOnly: true
+            - mountPath: /etc/redis-sentinel/users
+              name: users
+              readOnly: true
+            - mountPath: /run/redis-sentinel-agent
+              name: kept
             - mountPath: /data
               name: data
             - mountPath: /run/redis-sentinel
@@ -2881,13 +3714,23 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-c-config-91ca376a
+                  name: shard-c-config-fa904e8a
               - configMap:
-                  name: shard-c-agent-883a2967
+                  name: shard-c-agent-23ffbaf2
               - configMap:
-                  name: shard-c-agent-a98154c8
+                  name: shard-c-agent-843f07d7
               - configMap:
-                  name: shard-c-agent-a2e0631b
+                  name: shard-c-agent-ebc156b8
+        - name: internal-auth
+          secret:
+            defaultMode: 288
+            items:
+              - key: password
+                path: password
+              - key: cdk8s-redis-sentinel.owner
+                path: .owner
+            optional: false
+            secretName: shard-c-internal-auth
         - name: auth
           secret:
             defaultMode: 288
@@ -2896,6 +3739,20 @@ spec:
                 path: password
             optional: true
             secretName: shard-c-auth
+        - name: users
+          projected:
+            defaultMode: 288
+            sources:
+              - secret:
+                  items:
+                    - key: verification
+                      path: verification
+                  name: shard-c-internal-auth
+                  optional: true
+        - emptyDir:
+            medium: Memory
+            sizeLimit: 1Mi
+          name: kept
         - emptyDir:
             medium: Memory
             sizeLimit: 16Mi
@@ -2939,7 +3796,13 @@ spec:
     - ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
+          protocol: TCP
+        - port: 6380
+          protocol: TCP
+        - port: 26380
           protocol: TCP
         - port: 8379
           protocol: TCP
@@ -2983,7 +3846,27 @@ spec:
       ports:
         - port: 6379
           protocol: TCP
+        - port: 6381
+          protocol: TCP
         - port: 26379
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-c
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 6380
+          protocol: TCP
+        - port: 26380
+          protocol: TCP
+        - port: 8381
           protocol: TCP
     - from:
         - podSelector:
@@ -3015,20 +3898,6 @@ spec:
       ports:
         - port: 8380
           protocol: TCP
-    - from:
-        - podSelector:
-            matchExpressions:
-              - key: app.kubernetes.io/component
-                operator: In
-                values:
-                  - server
-                  - sentinel
-            matchLabels:
-              app.kubernetes.io/instance: shard-c
-              app.kubernetes.io/name: redis-sentinel
-      ports:
-        - port: 8381
-          protocol: TCP
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -3036,6 +3905,31 @@ spec:
         values:
           - server
           - sentinel
+    matchLabels:
+      app.kubernetes.io/instance: shard-c
+      app.kubernetes.io/name: redis-sentinel
+  policyTypes:
+    - Ingress
+    - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: shard-c
+  name: shard-c-internal-auth
+spec:
+  egress:
+    - {}
+  podSelector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - secret
     matchLabels:
       app.kubernetes.io/instance: shard-c
       app.kubernetes.io/name: redis-sentinel
