@@ -26,7 +26,7 @@ describe('the kind of an image', () => {
 
 it.each([
   ['production', ['password']],
-  ['secure', ['password', 'shop', 'verification']],
+  ['secure', ['password', 'shop']],
 ])('dist/%s mounts the Secret keys %j', (name, keys) => {
   expect(RenderedTopology.of(name).passwordKeys).toEqual(keys);
 });

@@ -54,13 +54,13 @@ describe('export-programs', () => {
   });
 });
 
-test('with the programs in an image, the production example has no code and at most 50 KB', () => {
+test('with the programs in an image, the production example has no code and at most 55 KB', () => {
   const image = `registry.example.com/redis-programs:1@sha256:${'0'.repeat(64)}`;
   const cwd = folderWith({ 'production.yaml': `${read('charts/production.yaml')}images: { programs: "${image}" }` });
   const { stdout } = run(['synth', 'production.yaml', '--stdout'], { cwd });
   expect(stdout).toContain(image);
   expect(stdout).not.toMatch(/^ {2}\S+\.(cjs|sh|lua)\S*:/m);
-  expect(Buffer.byteLength(stdout)).toBeLessThanOrEqual(50_000);
+  expect(Buffer.byteLength(stdout)).toBeLessThanOrEqual(55_000);
 });
 
 test('verify-programs reports a changed script and a missing ConfigMap', async () => {

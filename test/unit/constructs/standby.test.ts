@@ -42,7 +42,7 @@ test('standbyOf: none only adds a variable for the agents', () => {
 });
 
 test('a site does not generate the internal Secret, because the other site needs the same password', () => {
-  const { all, one } = synth({ standbyOf });
+  const { all, one } = synth({ standbyOf, allowPlainText: true });
   expect(all('Job')).toEqual([]);
   const mounted = one('Deployment', 'cache-bridge').spec.template.spec.volumes;
   expect(JSON.stringify(mounted).match(/cache-[a-z-]*auth/g)).toEqual(['cache-internal-auth', 'cache-internal-auth']);

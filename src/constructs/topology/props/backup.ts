@@ -286,7 +286,7 @@ export function* backupRules({
     yield* scheduleRules(backup);
     yield* retentionRules(backup);
     if (backup.claim === undefined && bytes(memory) > MAX_BUCKET_MEMORY) {
-      const message = `'memory' must be at most ${sizeText(MAX_BUCKET_MEMORY)} with backups in a bucket, got ${sizeText(bytes(memory))}. Lower it, or set 'backup.claim' to store the backups on a volume. A larger dump may exceed the bucket's largest object.`;
+      const message = `'memory' must be at most ${sizeText(MAX_BUCKET_MEMORY)} with backups in a bucket, got ${sizeText(bytes(memory))}. Set 'backup.claim' to store the backups on a volume, or lower 'memory'. A larger dump may exceed the bucket's largest object.`;
       yield { path: ['backup', 'to'], message };
     }
     yield* locationRules(backup, 'backup', 'to');

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { conditionsOf } from '../../../contract/conditions.js';
-import { REQUIREMENTS } from '../../../contract/requirements.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { keptCopies } from '../storage/disk-usage.js';
 import { deleteCopy } from '../storage/kept-copies.js';
@@ -28,7 +27,7 @@ export async function recover(settings: AgentSettings, words: readonly string[])
   };
   if (!Object.hasOwn(steps, step)) throw new Error(`recover has no step '${step}'. Run 'cdkrs recover' instead.`);
   const [refusal] = conditionsOf({ unmet: { newerFormat: await newerFormat(settings.dataDir) } });
-  if (refusal) throw new Error(`${refusal.message} ${REQUIREMENTS.VolumeTooNew.fix}`);
+  if (refusal) throw new Error(`${refusal.message} Apply the newer release first.`);
   return (await steps[step]?.()) ?? {};
 }
 
