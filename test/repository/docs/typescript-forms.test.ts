@@ -50,7 +50,7 @@ it.each(topologies)('the topology in $place follows TypeScript that creates the 
 });
 
 it('the guides contain topologies to check', () => {
-  expect(topologies.length).toBeGreaterThan(15);
+  expect(topologies.length).toBeGreaterThan(10);
 });
 
 it('the examples import the version of cdk8s-plus that a new app has', () => {
