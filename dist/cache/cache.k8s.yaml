@@ -832,17 +832,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-23ffbaf2
-      ConfigMap/cache-agent-843f07d7
-      ConfigMap/cache-agent-ebc156b8
+      ConfigMap/cache-agent-91f95c00
+      ConfigMap/cache-agent-b3f9dfd4
+      ConfigMap/cache-agent-445617bb
       ConfigMap/cache-auth-b2f090bc
       ConfigMap/cache-config-6787d0c0
       ConfigMap/cache-internal-auth-b2f090bc
-      ConfigMap/cache-verify-37513c7f
-      ConfigMap/cache-verify-b98cce0a
+      ConfigMap/cache-verify-634557ee
+      ConfigMap/cache-verify-3d361263
       Job.batch/cache-auth-7bcbb66a
       Job.batch/cache-internal-auth-f3457367
-      Job.batch/cache-verify-b9ffea7c
+      Job.batch/cache-verify-1d5706ce
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -1241,11 +1241,11 @@ spec:
               - configMap:
                   name: cache-config-6787d0c0
               - configMap:
-                  name: cache-agent-23ffbaf2
+                  name: cache-agent-91f95c00
               - configMap:
-                  name: cache-agent-843f07d7
+                  name: cache-agent-b3f9dfd4
               - configMap:
-                  name: cache-agent-ebc156b8
+                  name: cache-agent-445617bb
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1540,7 +1540,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-b9ffea7c
+  name: cache-verify-1d5706ce
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1553,7 +1553,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-16c7fd46
+        cdk8s-redis-sentinel/verifies: cache-c52bbbb6
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
@@ -1636,9 +1636,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-37513c7f
+                  name: cache-verify-634557ee
               - configMap:
-                  name: cache-verify-b98cce0a
+                  name: cache-verify-3d361263
         - name: password
           secret:
             defaultMode: 288

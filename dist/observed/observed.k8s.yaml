@@ -741,17 +741,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-23ffbaf2
-      ConfigMap/observed-agent-843f07d7
-      ConfigMap/observed-agent-ebc156b8
+      ConfigMap/observed-agent-91f95c00
+      ConfigMap/observed-agent-b3f9dfd4
+      ConfigMap/observed-agent-445617bb
       ConfigMap/observed-config-a15913b3
-      ConfigMap/observed-gateway-a8b7397e
+      ConfigMap/observed-gateway-afde1911
       ConfigMap/observed-internal-auth-b2f090bc
       ConfigMap/observed-proxy-62dee08c
-      ConfigMap/observed-verify-37513c7f
-      ConfigMap/observed-verify-b98cce0a
+      ConfigMap/observed-verify-634557ee
+      ConfigMap/observed-verify-3d361263
       Job.batch/observed-internal-auth-d29304c7
-      Job.batch/observed-verify-1ceabb6b
+      Job.batch/observed-verify-1d7f10f4
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1268,13 +1268,13 @@ spec:
               - configMap:
                   name: observed-config-a15913b3
               - configMap:
-                  name: observed-agent-23ffbaf2
+                  name: observed-agent-91f95c00
               - configMap:
-                  name: observed-agent-843f07d7
+                  name: observed-agent-b3f9dfd4
               - configMap:
-                  name: observed-agent-ebc156b8
+                  name: observed-agent-445617bb
               - configMap:
-                  name: observed-gateway-a8b7397e
+                  name: observed-gateway-afde1911
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -2328,7 +2328,6 @@ spec:
 
               1. If the message shows `NOPERM`, a client has changed the Sentinel's ACL user `agent`. Delete the pod to restore that user.
               2. Otherwise, set `engine` to a tested version of the same release line, and apply the manifests. Check its vulnerabilities with `cdkrs validate`.
-              3. Please report the version that ignores the messages.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a Sentinel that does not accept the agent's hello messages
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="HelloIgnored"}) == 1
           for: 1m30s
@@ -2337,7 +2336,7 @@ spec:
         - alert: RedisSentinelVolumeFull
           annotations:
             description: "The volume of a server is full. The server rejects writes with MISCONF, or exits. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='VolumeFull'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
-            runbook: A volume is full, so its server rejects writes or exits. Resize the volume, and the server recovers automatically.
+            runbook: A volume is full, so its server rejects writes with `MISCONF`, or exits. Resize the volume, and the server recovers automatically.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a full volume
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="VolumeFull"}) == 1
           for: 1m30s
@@ -2363,11 +2362,9 @@ spec:
             description: "The resident memory of a server exceeds both 80 % of its container's limit and the size of a full server, or the agent has lowered maxmemory to offset fragmentation. A fork may get the server OOM-killed. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ResidentMemoryHigh'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
               A server's resident memory is near its container's limit, so a fork or a lagging replica may get it OOM-killed. The usual cause is
-              fragmentation. If the reason is `MaxmemoryLowered`, the master evicts keys earlier than usual,
-              and the agent overwrites any `CONFIG SET maxmemory`. The agent protects only servers with an `allkeys-*` eviction policy in this way.
-              Without defragmentation, deleting keys rarely lowers the resident memory.
+              fragmentation. If the reason is `MaxmemoryLowered`, the master evicts keys earlier than usual.
 
-              1. Run `cdkrs cli observed -- CONFIG GET activedefrag`. If the reply is `no`, remove the reason: use a newer version of the official image and, on Redis, remove `ioThreads`.
+              1. Run `cdkrs cli observed -- CONFIG GET activedefrag`. If the reply is `no`, remove the reason.
               2. Leave more room above `maxmemory`. Raising only `memory` does not help a full server, because the default `maxmemory` grows with it.
                  Set `maxmemory` to the value that it has now, and raise `memory`.
                  A cache with at least 256Mi can set `maxmemory: 45%` instead, and then holds fewer keys.
@@ -2386,8 +2383,7 @@ spec:
               1. Run `cdkrs diagnose observed` to see which keys use the memory.
               2. Delete keys with `UNLINK`, or add memory. If losing keys is acceptable, allow eviction with `maxmemoryPolicy`.
 
-              If the servers cannot defragment, values of another size cannot reuse the memory of deleted keys, and can get all servers OOM-killed.
-              In that case, prefer more memory, and watch for `ResidentMemoryHigh` after a deletion.
+              If the servers cannot defragment, values of another size cannot reuse the memory of deleted keys, and can get all servers OOM-killed, so prefer more memory.
 
               If the reason is `SubscribeRefused`, the server also rejects `SUBSCRIBE`, as Redis 8.8 does. Restarted Sentinels then cannot discover each
               other, and some clients find no master. In that case, delete keys with `cdkrs cli observed`.
@@ -2402,7 +2398,7 @@ spec:
             runbook: |-
               A server has reached `maxclients`, so new clients, replicas and Sentinels cannot connect. Open connections keep working.
 
-              1. Run `cdkrs diagnose observed`. It names the pod with the most connections to the master.
+              1. Run `cdkrs diagnose observed`. It names the pod with the most connections to the master. In `durable`, the server sees no client addresses, so compare the names in `CLIENT LIST`.
               2. Restart that application, and fix its connection leak or shrink its pool.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} rejects new connections, because it has reached maxclients
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ClientLimitReached"}) == 1
@@ -2451,8 +2447,7 @@ spec:
             runbook: |-
               Clients write faster than the replicas can follow. The master therefore slows its writers.
               That is expected during a bulk load. Otherwise, check the replicas' disks and CPU. If the master's node has a slow link, reduce the writes until a replica is in sync, and run `cdkrs switchover observed`.
-              A higher `writeSafety.maxLag` absorbs longer bursts, but a failover can then lose more writes. In `strict`, also raise
-              `failover.downAfter`, which must be at least 1 s above `maxLag`. To accept any lag instead of pauses, set `writeSafety: { flowControl: false }`.
+              A higher `writeSafety.maxLag` absorbs longer bursts, but a failover can then lose more writes. To accept any lag instead of pauses, set `writeSafety: { flowControl: false }`.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a master that slows its writers
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="WritesThrottled"}) == 1
           for: 5m
@@ -2474,23 +2469,15 @@ spec:
           annotations:
             description: "A command from the master failed on this replica, so its data may differ from the master's. Once the command is no longer sent, the agents repair one replica at a time. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='CommandRejected'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              A command that the master has replicated failed on a replica, which skipped it. `cdkrs status` names the command. There are two usual causes:
-
-              - **The command failed on the master too**, such as `BF.ADD` on a full filter. The data is then the same.
-              - **The engine did not replicate an earlier change.** For example, `BITFIELD … OVERFLOW FAIL` can create a key only on the master, and a later `RENAME`
-                of that key fails on the replicas. They then lack the key, and a failover loses it.
-
-              Until a replica is repaired, only the master may have the key, so avoid a switchover, a rolling update and a restart of the master.
+              A replicated command failed on a replica, which skipped it. `cdkrs status` names the command. If it failed on the master too, as `BF.ADD` does on a full filter,
+              the data is the same. Otherwise, the engine did not replicate an earlier change, such as a key that `BITFIELD … OVERFLOW FAIL` created.
+              Only the master then has that key, so avoid a switchover or a rolling update until a replica is repaired.
 
               1. Find the error with `kubectl logs POD -c redis | grep CRITICAL`, and change the application.
-              2. Wait for the repair. After a minute without such a command, one replica restarts and gets a full sync. The next one follows after five minutes, and that
-                 delay doubles with each repair. No repair starts while a replica is missing or lagging, or if `writeSafety` needs all replicas.
+              2. Wait for the repair. After a minute without such a command, the replicas get a full sync, at least five minutes apart.
               3. To repair sooner, delete the pod of one replica, and wait until it is in sync before you delete the next.
 
-              If such a replica becomes master before its repair, its data becomes the topology's data. The other servers then get the condition, and are repaired in the same way.
-              Until then, reads from them can return keys that the master lacks.
-
-              The agent reads the server's counter every second. It misses a rejection if `CONFIG RESETSTAT` or a crash of the pod comes first.
+              If such a replica becomes master before its repair, the other servers are repaired to match it. The agent misses a rejection if `CONFIG RESETSTAT`, a crash or the pod's stop follows within a second.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a replica that has skipped a replicated command
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="CommandRejected"}) == 1
           for: 5m
@@ -2527,10 +2514,8 @@ spec:
           annotations:
             description: "A client has deleted, disabled or changed an application's ACL user on one server. That application may get WRONGPASS or NOPERM. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='UserChanged'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              A client has run `ACL SETUSER` or `ACL DELUSER` for an application's user. The change affects only that server, and lasts until its next restart.
-
-              1. Run `cdkrs status observed` to see the user and the pod.
-              2. To keep the change, make it in `auth.users`, and apply the topology. To undo it, delete the pod. A master switches over first.
+              An administrator has changed or deleted an application's user on one server. `cdkrs status observed` shows the user and the pod.
+              To keep the change, make it in `auth.users`. To undo it, delete the pod.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has an ACL user that differs from the topology's
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="UserChanged"}) == 1
           for: 1m30s
@@ -2594,9 +2579,7 @@ spec:
             description: "The clock of a node has jumped in the last 15 minutes. Keys on its server expire earlier or later by that amount. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ClockStepped'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
               A node's clock has jumped by a second or more, so keys on its server expire that much earlier or later.
-
-              1. Find the node with `kubectl get pod observed-1 -o wide`.
-              2. Configure the node's time service to step the clock only at boot, for example with `makestep 1 3` in chrony.
+              Configure the node's time service to step the clock only at boot, for example with `makestep 1 3` in chrony.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} runs on a node whose clock has stepped
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ClockStepped"}) == 1
           labels:
@@ -2629,9 +2612,7 @@ spec:
         - alert: RedisSentinelClientsNearLimit
           annotations:
             description: "A server uses more than 90 % of maxclients. At the limit it rejects new connections. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ClientsNearLimit'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
-            runbook: |-
-              A server uses over 90% of `maxclients`. At 100%, it rejects new connections. Run `cdkrs diagnose observed` to find the pod with the most
-              connections, and shrink its pool.
+            runbook: A server uses over 90% of `maxclients`. At 100%, it rejects new connections. Follow RedisSentinelClientLimitReached.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} uses more than 90 % of maxclients
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ClientsNearLimit"}) == 1
           for: 5m
@@ -2653,10 +2634,7 @@ spec:
             description: "A restore, a follow, a repair, or a master that may lack some writes has left a copy of the previous data on a volume. The agent never deletes such a copy, because it may be the only one. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='OldDataKept'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
               Nothing is failing. Before a server synced from a new master, the agent kept its old files, and they may hold writes that the master lacks.
-              The alert also reports damaged files, and the dumps of `restore`, `follow` and `cutover --discard` if they use over 5% of the volume.
-
-              These copies stay until you delete them, and can contain deleted keys. The agent deletes only those named `covered-…`, which raise
-              no alert: after a day, or sooner if the volume needs the room.
+              The alert also reports damaged files, and large dumps of `restore`, `follow` and `cutover --discard`. These copies stay until you delete them.
 
               1. List the copies with `cdkrs recover observed --check`.
               2. If you may need a copy, download it into an empty folder with `kubectl cp -c redis POD:/data/redis/NAME NAME`.
@@ -2676,12 +2654,8 @@ spec:
           annotations:
             description: "The volume of a server does not support hard links. Keeping old data then needs time and free space for a copy, and is not possible before every full sync. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='HardLinksUnsupported'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              The volume has no hard links, as on an SMB share. The topology works, with two differences:
-
-              - The agent copies the data files to keep them before a sync. That delays the sync, and needs free space for the copy.
-              - If a Sentinel or an operator starts a full sync, no current copy is kept.
-
-              To get the full protection, migrate to a topology on block storage.
+              The volume has no hard links, as on an SMB share. The topology works, but the agent must copy the files that it keeps.
+              That delays a sync, needs free space, and misses a sync that the agent has not ordered. To get the full protection, migrate to a topology on block storage.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a volume without hard links
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="HardLinksUnsupported"}) == 1
           for: 5m
@@ -2705,12 +2679,8 @@ spec:
           annotations:
             description: "A client changed a setting that a guarantee depends on. The agent restores such settings, and logs their names and values. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='SettingChanged'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              A client changed a setting that the profile's guarantees depend on. The agent restores
-              such settings within 10 seconds. Until then, the guarantees may not hold.
-
-              1. Run `cdkrs status observed` to see the setting, its value and whether it was restored.
-              2. Find the client. It is `cdkrs cli`, or a user with administrative commands.
-              3. To keep the change, make it in the topology.
+              An administrator has changed a setting that the guarantees depend on. They may not hold until the agent restores it, within 10 seconds.
+              `cdkrs status observed` shows the setting. To keep the change, make it in the topology.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} had a safety-related setting changed by a client
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="SettingChanged"}) == 1
           labels:
@@ -2719,13 +2689,12 @@ spec:
           annotations:
             description: "A client has added an ACL user or changed a setting on one server. Such changes are not replicated, so the next failover or restart loses them. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ConfigurationDrift'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
-              A client has added a user with `ACL SETUSER`, as Vault does, or has changed a setting with `CONFIG SET`.
-              The change exists only on that server, so the application may break at the next failover or restart.
+              An administrator has added a user with `ACL SETUSER`, or has changed a setting with `CONFIG SET`. The change exists only on that server, until its next restart.
 
-              1. Run `cdkrs status observed` to see each change, and the topology key to set.
-              2. To keep the change, set that key, and apply the topology. To undo it, delete the pod. A master switches over first.
+              1. Run `cdkrs status observed` to see each change.
+              2. To keep the change, make it in the topology. To undo it, delete the pod.
 
-              Users that Vault creates on demand cannot be listed in `auth.users`. Give the application a fixed user instead.
+              Users that Vault creates on demand cannot be kept. Give the application a fixed user instead.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has ACL users or settings that are not in the topology
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ConfigurationDrift"}) == 1
           for: 30m
@@ -2773,7 +2742,7 @@ spec:
 
               - `waiting`: see A pod is not ready.
               - `data-unreadable`: see A damaged data file.
-              - `error`: see A full volume or A server crashes at startup.
+              - `error`: see RedisSentinelVolumeFull or A server crashes at startup.
               - No new entries: the server may still be loading. Check the `redis` container's log.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a server that does not respond
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_server_up{topology="observed"}) == 0
@@ -2840,9 +2809,8 @@ spec:
               1. Run `cdkrs status observed` to find the Sentinel that disagrees, and check its pod's network.
               2. Check that the master's agent and a majority of all agents are running.
               3. If two servers are masters, check that their agents reach each other on port 8381. The master with the older epoch is then demoted.
-                 **Its recent unconfirmed writes are lost.**
-              4. If the Sentinel still disagrees, send it these commands. Use the master address and quorum that the other Sentinels
-                 report.
+                 It loses its unconfirmed writes.
+              4. If the Sentinel still disagrees, send it these commands with `cdkrs cli observed --sentinel --pod N`. Use the master address and quorum that the other Sentinels report.
 
               ```text
               SENTINEL REMOVE mymaster
@@ -2937,17 +2905,16 @@ spec:
             severity: critical
         - alert: RedisSentinelRelayCannotConfirm
           annotations:
-            description: The master's relay closes every connection, because it gets no confirmation from the replicas. Each reply needs that confirmation, so all reads and writes on the master fail.
+            description: The master's relay gets no confirmation from the replicas. Each reply needs that confirmation, so all reads and writes on the master wait or fail.
             runbook: |-
-              The master of a `durable` topology serves no clients, because the replicas confirm no writes. This does not trigger a failover.
+              The master of a `durable` topology serves neither reads nor writes, because the replicas confirm nothing.
 
-              1. Run `cdkrs status observed`. Repair any replicas that are down or out of sync.
-              2. Run `kubectl logs POD -c gateway` for the master. The `connections-closed` event shows the cause.
-              3. If the replicas are in sync but do not confirm, look for a client that sends `CLIENT PAUSE` or runs a long script.
-              4. If the relay cannot connect or log in to its server, run `cdkrs switchover observed`. Then delete the old master's
-                 pod.
+              1. Run `cdkrs status observed`, and repair any replicas that are down or out of sync.
+              2. Find the cause in the event `connections-closed` of `kubectl logs POD -c gateway`.
+              3. If the replicas are in sync, look for a client that sends `CLIENT PAUSE` or runs a long script.
+              4. If the relay cannot connect or log in to its server, run `cdkrs switchover observed`, and delete the old master's pod.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a master whose relay gets no confirmation from the replicas
-          expr: (max by (namespace, topology, pod) (rate(redis_sentinel_gateway_relay_closed_connections_total{topology="observed", reason="unconfirmed"}[2m])) > 0 or max by (namespace, topology, pod) (rate(redis_sentinel_gateway_relay_closed_connections_total{topology="observed", reason="server-unavailable"}[2m])) > 0) and max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"}) == 1 unless max by (namespace, topology, pod) (rate(redis_sentinel_gateway_relay_confirmation_seconds_count{topology="observed"}[2m])) > 0
+          expr: (max by (namespace, topology, pod) (redis_sentinel_gateway_relay_unconfirmed_seconds{topology="observed"}) > 1 or max by (namespace, topology, pod) (rate(redis_sentinel_gateway_relay_closed_connections_total{topology="observed", reason="unconfirmed"}[2m])) > 0 or max by (namespace, topology, pod) (rate(redis_sentinel_gateway_relay_closed_connections_total{topology="observed", reason="server-unavailable"}[2m])) > 0) and max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"}) == 1 unless max by (namespace, topology, pod) (rate(redis_sentinel_gateway_relay_confirmation_seconds_count{topology="observed"}[2m])) > 0
           for: 2m
           labels:
             severity: critical
@@ -5290,7 +5257,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-1ceabb6b
+  name: observed-verify-1d7f10f4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5303,7 +5270,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-b33034e7 observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-3c8e9b4c observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
@@ -5392,9 +5359,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-37513c7f
+                  name: observed-verify-634557ee
               - configMap:
-                  name: observed-verify-b98cce0a
+                  name: observed-verify-3d361263
         - name: password
           secret:
             defaultMode: 288

@@ -696,16 +696,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-23ffbaf2
-      ConfigMap/production-agent-843f07d7
-      ConfigMap/production-agent-ebc156b8
+      ConfigMap/production-agent-91f95c00
+      ConfigMap/production-agent-b3f9dfd4
+      ConfigMap/production-agent-445617bb
       ConfigMap/production-config-ca54d8ff
-      ConfigMap/production-gateway-a8b7397e
+      ConfigMap/production-gateway-afde1911
       ConfigMap/production-internal-auth-b2f090bc
-      ConfigMap/production-verify-37513c7f
-      ConfigMap/production-verify-b98cce0a
+      ConfigMap/production-verify-634557ee
+      ConfigMap/production-verify-3d361263
       Job.batch/production-internal-auth-72d3f214
-      Job.batch/production-verify-b970509f
+      Job.batch/production-verify-28482f5b
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1171,13 +1171,13 @@ spec:
               - configMap:
                   name: production-config-ca54d8ff
               - configMap:
-                  name: production-agent-23ffbaf2
+                  name: production-agent-91f95c00
               - configMap:
-                  name: production-agent-843f07d7
+                  name: production-agent-b3f9dfd4
               - configMap:
-                  name: production-agent-ebc156b8
+                  name: production-agent-445617bb
               - configMap:
-                  name: production-gateway-a8b7397e
+                  name: production-gateway-afde1911
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1482,7 +1482,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-b970509f
+  name: production-verify-28482f5b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1495,7 +1495,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-a664ad7e
+        cdk8s-redis-sentinel/verifies: production-733f6d62
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
@@ -1580,9 +1580,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-37513c7f
+                  name: production-verify-634557ee
               - configMap:
-                  name: production-verify-b98cce0a
+                  name: production-verify-3d361263
         - name: password
           secret:
             defaultMode: 288

@@ -839,18 +839,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-23ffbaf2
-      ConfigMap/quickstart-agent-843f07d7
-      ConfigMap/quickstart-agent-ebc156b8
+      ConfigMap/quickstart-agent-91f95c00
+      ConfigMap/quickstart-agent-b3f9dfd4
+      ConfigMap/quickstart-agent-445617bb
       ConfigMap/quickstart-auth-b2f090bc
       ConfigMap/quickstart-config-fac24c82
-      ConfigMap/quickstart-gateway-a8b7397e
+      ConfigMap/quickstart-gateway-afde1911
       ConfigMap/quickstart-internal-auth-b2f090bc
-      ConfigMap/quickstart-verify-37513c7f
-      ConfigMap/quickstart-verify-b98cce0a
+      ConfigMap/quickstart-verify-634557ee
+      ConfigMap/quickstart-verify-3d361263
       Job.batch/quickstart-auth-c568157f
       Job.batch/quickstart-internal-auth-091cb2c8
-      Job.batch/quickstart-verify-886457d9
+      Job.batch/quickstart-verify-6dd9f69c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1319,13 +1319,13 @@ spec:
               - configMap:
                   name: quickstart-config-fac24c82
               - configMap:
-                  name: quickstart-agent-23ffbaf2
+                  name: quickstart-agent-91f95c00
               - configMap:
-                  name: quickstart-agent-843f07d7
+                  name: quickstart-agent-b3f9dfd4
               - configMap:
-                  name: quickstart-agent-ebc156b8
+                  name: quickstart-agent-445617bb
               - configMap:
-                  name: quickstart-gateway-a8b7397e
+                  name: quickstart-gateway-afde1911
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1632,7 +1632,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-886457d9
+  name: quickstart-verify-6dd9f69c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1645,7 +1645,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-b4e1946e
+        cdk8s-redis-sentinel/verifies: quickstart-f83e0c0b
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart
@@ -1730,9 +1730,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-37513c7f
+                  name: quickstart-verify-634557ee
               - configMap:
-                  name: quickstart-verify-b98cce0a
+                  name: quickstart-verify-3d361263
         - name: password
           secret:
             defaultMode: 288

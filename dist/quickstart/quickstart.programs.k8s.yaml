@@ -12,55 +12,55 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-agent-23ffbaf2
+  name: quickstart-agent-91f95c00
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program de222a16, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 7d1bc571, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 3 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var eb=require("node:fs");var xs=require("node:fs"),ql=require("node:path");var fu={proposed:[]};function O(t){return Math.floor(t/2)+1}function Re(t,e){return t.filter(n=>n<e).length>=O(e)}function On(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    "use strict";var Zw=require("node:fs");var xs=require("node:fs"),ql=require("node:path");var fu={proposed:[]};function O(t){return Math.floor(t/2)+1}function Re(t,e){return t.filter(n=>n<e).length>=O(e)}function On(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
-    return{settled:n,proposed:r}}function fr(t){let{settled:e,proposed:n}=On(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var rb=1e3,F=1500,me=5e3,yt=1e3;function L(t,e,n){let r=[];for(let[u,p]of t.sentinels){let f=u===n?void 0:I(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(u=>u.epoch)),o=r.filter(u=>u.epoch===s),
+    return{settled:n,proposed:r}}function fr(t){let{settled:e,proposed:n}=On(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var nb=1e3,F=1500,me=5e3,yt=1e3;function L(t,e,n){let r=[];for(let[u,p]of t.sentinels){let f=u===n?void 0:I(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(u=>u.epoch)),o=r.filter(u=>u.epoch===s),
     i=o.filter(u=>!u.failoverInProgress),[a,...d]=i.length>0?i:o,c=d.every(u=>u.master===a?.master)?a?.master:void 0,l=o.filter(u=>u.master===c).length;return{answered:r.
     length,epoch:s,votes:l,master:c,failoverInProgress:r.some(u=>u.failoverInProgress)}}function I(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Ds(t,e){let n=[
     ...t.sentinels.values()].flatMap(s=>I(s,e)??[]),r=s=>n.some(({master:o,monitored:i=o,subjectivelyDown:a})=>i===s&&a);return n.some(({elected:s,master:o,monitored:i=o})=>s&&
-    !(o!==i&&r(o)))}function P(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var sb=2e3;function Zt(t){return t.linkUp&&t.heardMs<sb}function Z(t,e,n=rb){
+    !(o!==i&&r(o)))}function P(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var rb=2e3;function Zt(t){return t.linkUp&&t.heardMs<rb}function Z(t,e,n=nb){
     return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function De(t){return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact===
     "busy"}function C(t){return t.servers.get(t.plan.me)}function en({role:t,master:e},n){return t==="replica"&&e===n}function Ie(t){return C(t)?.infoAt??Number.NEGATIVE_INFINITY}
     function R(t){return t.server.state==="running"?P(C(t),t.server.since):void 0}function mu(t){return C(t)?.contact==="refused"}function Ge(t){return t.plan.servers.
     filter(e=>e!==t.plan.me)}function kn({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.contact===s);return i.length>0?`; ${o} ${i.join(
     " ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${O(t.sentinels.length)} are required`+r("denied","a changed password takes up to two minut\
-    es to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents connections to")}var Fs=25,ob=13e3;function Pn({now:t,
-    busySince:e}){return e!==void 0&&t-e<ob}function hu(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-me,n??t.server.since),o=Ie(
+    es to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents connections to")}var Fs=25,sb=13e3;function Pn({now:t,
+    busySince:e}){return e!==void 0&&t-e<sb}function hu(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-me,n??t.server.since),o=Ie(
     t)>=s?R(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=L(t,s);return i===t.plan.me&&a>=O(t.plan.sentinels.length)}function nt(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var Q=class{constructor(e){this.period=e}period;doneAt=Number.
-    NEGATIVE_INFINITY;get due(){return nt(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var yu={downAfter:In("DOWN_AFTER_MS",1,100),failoverTimeout:In("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:ib("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:In("\
+    NEGATIVE_INFINITY;get due(){return nt(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var yu={downAfter:In("DOWN_AFTER_MS",1,100),failoverTimeout:In("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:ob("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:In("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:In("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
     maxLag:In("MAX_LAG",1e3),flowControl:Tn("FLOW_CONTROL"),strict:Tn("STRICT"),holdsReplies:Tn("HOLDS_REPLIES"),syncsWrites:Tn("SYNCS_WRITES"),detectNodeLoss:Tn("D\
     ETECT_NODE_LOSS"),switchOverOnSlowDisk:Tn("SWITCH_OVER_ON_SLOW_DISK"),grace:In("GRACE",1e3,1)};function In(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(
-    t,n,864e5/e)*e}}function Tn(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function ib(t,e){return{variable:t,write:n=>n,read:n=>n.
+    t,n,864e5/e)*e}}function Tn(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function ob(t,e){return{variable:t,write:n=>n,read:n=>n.
     oneOf(t,e)}}var gu=Object.keys(yu);function Su(t){return Object.fromEntries(gu.map(e=>[e,yu[e].read(t)]))}function vu(t){return Object.fromEntries(gu.map(e=>[e,t[e]]))}var js=8381;var wu=6380,$s=6381;var Ou=require("node:net");var ld=require("node:net"),Ru=require("node:tls");function Eu(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(
     n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?{host:r,port:s}:void 0}function ud({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}function Au({user:t,
-    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function Mu(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var ab=1e4,
+    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function Mu(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var ib=1e4,
     bu=Buffer.allocUnsafe(64*1024);function Ws({host:t,port:e,path:n,tls:r},s){let i=s&&{buffer:bu,callback:d=>(s?.(bu.subarray(0,d)),!0)},a={host:t,port:e,onread:i,
-    noDelay:!0,keepAlive:!0,keepAliveInitialDelay:ab};return n!==void 0?(0,ld.connect)({path:n,onread:i}):r?(0,Ru.connect)({...a,...r}):(0,ld.connect)(a)}var db=["E\
-    CONNRESET","ECONNABORTED","EPIPE"],cb=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],lb=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function xu(t,e){if(t instanceof AggregateError)return ub(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"||n==="ENOENT"?{kind:"refused",message:r,
-    isNotListening:!0}:db.includes(n)?{kind:"refused",message:r}:lb.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function ub(t,e){let n=t.
-    map(o=>o.message).join("; "),r=t.filter(({code:o=""})=>!cb.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:
+    noDelay:!0,keepAlive:!0,keepAliveInitialDelay:ib};return n!==void 0?(0,ld.connect)({path:n,onread:i}):r?(0,Ru.connect)({...a,...r}):(0,ld.connect)(a)}var ab=["E\
+    CONNRESET","ECONNABORTED","EPIPE"],db=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],cb=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function xu(t,e){if(t instanceof AggregateError)return lb(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"||n==="ENOENT"?{kind:"refused",message:r,
+    isNotListening:!0}:ab.includes(n)?{kind:"refused",message:r}:cb.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function lb(t,e){let n=t.
+    map(o=>o.message).join("; "),r=t.filter(({code:o=""})=>!db.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:
     {kind:"silent",afterMs:e,message:n}}var fd=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function ku(t,e){let n=new md(t),r=e(n);if(n.problems.
     length>0)throw new fd(n.problems);return r}var md=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
     a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
     let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
-    void 0:n}hosts(e){let n=s=>pd(s).length>0&&pd(s).every(pb),r=pd(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
+    void 0:n}hosts(e){let n=s=>pd(s).length>0&&pd(s).every(ub),r=pd(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
     push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Eu(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
     "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
-    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function pd(t){return t.split(" ").filter(e=>e!=="")}function pb(t){return(0,Ou.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Pu(t){return ku(t,fb)}function fb(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function pd(t){return t.split(" ").filter(e=>e!=="")}function ub(t){return(0,Ou.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Pu(t){return ku(t,pb)}function pb(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
     text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
     oneOf("PERSISTENT",["yes","snapshots","no"]),c=t.port("REDIS_PORT"),l=p=>t.has(p)&&t.oneOf(p,["yes","no"])==="yes",u=(p,f)=>{f.length===0||o<f.length||t.problems.
     push(`${p} must name a host for ordinal ${o}, got ${f.length} host(s): ${f.join(" ")}`)};return n&&u("SERVERS",i),r&&u("SENTINELS",a),{...Su(t),namespace:t.text(
@@ -70,11 +70,11 @@ data:
     local:t.text("LOCAL"),servers:i,sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"pairs of a name and a\
      number, such as 'TILT-PERIOD 5000 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",imports:{isSite:l("STANDBY"),isFormerSite:t.
     optional("STANDBY")==="no",mayRestore:l("RESTORE"),mayReceive:l("RECEIVE")},memory:t.number("MEMORY_MIB",1)*2**20,internalPasswordFile:t.path("INTERNAL_PASSWORD\
-    _FILE"),passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:mb(t),exporter:hb(t),tls:yb(t),usersDir:t.path("USERS_DIR"),configDir:t.path("CONFIG_DIR"),
-    dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path("KEPT_DIR")}}function mb(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile(
-    "SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function hb(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.
-    port("EXPORTER_PORT")}}function yb(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,
-    transition:gb(t)}}function gb(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf(
+    _FILE"),passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:fb(t),exporter:mb(t),tls:hb(t),usersDir:t.path("USERS_DIR"),configDir:t.path("CONFIG_DIR"),
+    dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path("KEPT_DIR")}}function fb(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile(
+    "SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function mb(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.
+    port("EXPORTER_PORT")}}function hb(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,
+    transition:yb(t)}}function yb(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf(
     "TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function Lt(t){return t.startsWith("*")?void 0:t.split(" ")[0]}function hd({tls:t,
     bind:e,local:n}){return t?.transition?n:e}var Tu=require("node:fs"),yd=require("node:path");var Iu=require("node:crypto"),Te=require("node:fs"),rt=384;function Y(t,e){let n=`${t}.new`;(0,Te.writeFileSync)(n,e,{mode:rt}),(0,Te.renameSync)(n,t)}function N(t){
     try{return(0,Te.readFileSync)(t,"utf8")}catch{return}}function q(t){(0,Te.rmSync)(t,{force:!0})}function tn(t,e){(0,Te.writeFileSync)(t,e,{mode:rt})}function _n(t,e){
@@ -83,10 +83,10 @@ data:
     s.unixMs)?{...gd(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function gd(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
     Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function Hs(t,e){let n={...e,
     unixMs:Date.now()};return _n((0,yd.join)(t,Bs),JSON.stringify(n))}var Nu=require("node:path");var Sd="agent.json",Vs=class{path;text;constructor(e){this.path=(0,Nu.join)(e,Sd),this.text=N(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&(Y(this.path,n),this.text=n)}};var ju=require("node:http");var Cu="relay.json",Lu="redis.sock",Du="/drain",Fu="/heartbeat";var wb=250,bb=3e3,qs=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+bb,this.connect()}context;address;downAt;refusedAt;connect(){
+    let n=JSON.stringify(e);n!==this.text&&(Y(this.path,n),this.text=n)}};var ju=require("node:http");var Cu="relay.json",Lu="redis.sock",Du="/drain",Fu="/heartbeat";var vb=250,wb=3e3,qs=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+wb,this.connect()}context;address;downAt;refusedAt;connect(){
     (0,ju.request)({...this.address,path:Fu,method:"POST",agent:!1},e=>{e.on("data",n=>this.receive(n)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once(
-    "close",()=>setTimeout(()=>this.connect(),wb).unref()).end()}receive(e){e.includes("!")&&(this.refusedAt=this.context.clock.now()),this.expireIn(3500)}expireIn(e){
-    let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var cv=require("node:crypto"),lv=require("node:fs");var Sp=require("node:timers/promises");function X(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Gs(t){
+    "close",()=>setTimeout(()=>this.connect(),vb).unref()).end()}receive(e){e.includes("!")&&(this.refusedAt=this.context.clock.now()),this.expireIn(3500)}expireIn(e){
+    let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var dv=require("node:crypto"),cv=require("node:fs");var Sp=require("node:timers/promises");function X(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Gs(t){
     let e=X(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up",o=e.get("repl_backlog_active")==="1";return{role:r?"repli\
     ca":"master",loading:e.get("loading")==="1",offset:se(e,r?"slave_repl_offset":"master_repl_offset",0),priority:se(e,"slave_priority",-1),master:e.get("master_ho\
     st")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?vd(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?vd(e,"master_link_down_since_se\
@@ -99,8 +99,8 @@ data:
     for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function bd(t){return[...Ys(t).values()].
     reduce((e,n)=>e+n,0)}function Uu(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var hp=require("node:crypto"),yp=require("node:path");var Zu=require("node:crypto"),ep=require("node:fs"),xd=require("node:path");var Bu=require("node:crypto"),Rd="cli:admin",Ks=["agent","replication","sentinel","exporter","mover","gateway","diagnostics",Rd],Hu="backup",Vu="verification";function de(t,e){
     return(0,Bu.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function ce(t,e){return{user:t,password:de(e,t)}}var Xs="cdk8s-redis-\
-    sentinel:",zs="aUTH";var Xu=require("node:crypto"),zu=require("node:fs"),Qu=require("node:path");var Rb="/etc/redis-sentinel/internal-auth",bT=`${Rb}/password`,Eb="/etc/redis-sentinel/auth",RT=`${Eb}/password`,Ab="/etc/redis-sentinel/sentinel-auth",ET=`${Ab}\
-    /password`;var qu="passwords",Ed="/etc/redis-sentinel/program",AT=`${Ed}/backup.cjs`,MT=`${Ed}/mover.cjs`,xT=`${Ed}/bridge.cjs`;var Qs="/data";var Gu="certificate",Mb="/run/redis-sentinel-exporter",OT=`${Mb}/passwords.json`,Yu="sentinel.sock";function _e(t){let e;try{e=(0,zu.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
+    sentinel:",zs="aUTH";var Xu=require("node:crypto"),zu=require("node:fs"),Qu=require("node:path");var bb="/etc/redis-sentinel/internal-auth",bT=`${bb}/password`,Rb="/etc/redis-sentinel/auth",RT=`${Rb}/password`,Eb="/etc/redis-sentinel/sentinel-auth",ET=`${Eb}\
+    /password`;var qu="passwords",Ed="/etc/redis-sentinel/program",AT=`${Ed}/backup.cjs`,MT=`${Ed}/mover.cjs`,xT=`${Ed}/bridge.cjs`;var Qs="/data";var Gu="certificate",Ab="/run/redis-sentinel-exporter",OT=`${Ab}/passwords.json`,Yu="sentinel.sock";function _e(t){let e;try{e=(0,zu.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
     {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var Dt=class t{constructor(e,n){this.path=
@@ -110,9 +110,9 @@ data:
     ${e}
     `}function Ku(t){let[e="",n=""]=t.split(`
     `);return[e,n===""?void 0:n]}function st(t){return(0,Xu.createHash)("sha256").update(t).digest("hex")}function Md({passwordsDir:t,internalPasswordFile:e}){let n=Dt.
-    load(t,_e(e));if(!n)throw new Error("The internal Secret has no valid password. Run status to see why.");return n.used}var xb={server:"users.acl",sentinel:"sentinel-users.acl"},Ob="(~* +@write)";function Zs(t){return{user:"agent",get used(){return de(t.used,"agent")},get accepted(){
+    load(t,_e(e));if(!n)throw new Error("The internal Secret has no valid password. Run status to see why.");return n.used}var Mb={server:"users.acl",sentinel:"sentinel-users.acl"},xb="(~* +@write)";function Zs(t){return{user:"agent",get used(){return de(t.used,"agent")},get accepted(){
     return t.accepted&&de(t.accepted,"agent")}}}var Js=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;serverAuth(e){
-    let n=Nn(this.settings,"server").map(s=>[this.userLine("server",s),...e,...s.name==="default"?[Ob]:[]].join(" ")),r=this.userPasswords.find("server","default")?.
+    let n=Nn(this.settings,"server").map(s=>[this.userLine("server",s),...e,...s.name==="default"?[xb]:[]].join(" ")),r=this.userPasswords.find("server","default")?.
     file;return{password:r&&(_e(r).value??(0,Zu.randomBytes)(32).toString("hex")),userLines:n}}sentinelAuth(){return{userLines:Nn(this.settings,"sentinel").map(e=>this.
     userLine("sentinel",e))}}afterLoadCommand(){let{permissions:e=""}=Nn(this.settings,"server").find(({name:n})=>n==="default")??{};return["ACL","SETUSER","default",
     "clearselectors",...e.match(/\(.*?\)/g)??[]]}internalUserCommands(e){return Nn(this.settings,e).flatMap(({name:n})=>yr(n)?[Ju(n,this.internalHashes(n))]:[])}userPasswordCommand({
@@ -121,7 +121,7 @@ data:
     de(s,e)):[])}};function Ft(t){let{usersDir:e,passwordFile:n="",sentinelPassword:r}=t,s=new Map;for(let o of["server","sentinel"])for(let{name:i,permissions:a}of Nn(
     t,o)){if(yr(i)||/^(off|on nopass)\b/.test(a))continue;let d=i==="default"&&o==="sentinel"&&typeof r=="object",c=d?"default:sentinels":i,l=d?r.file:i==="default"?
     n:(0,xd.join)(e,i);s.set(c,{id:c,name:i,file:l,parts:[...s.get(c)?.parts??[],o]})}return[...s.values()]}function tp(t,e){return Nn(t,e).flatMap(({name:n,permissions:r})=>r.
-    startsWith("off")?[]:n)}function yr(t){return Ks.includes(t)}function Nn({configDir:t},e){return(0,ep.readFileSync)((0,xd.join)(t,xb[e]),"utf8").split(`
+    startsWith("off")?[]:n)}function yr(t){return Ks.includes(t)}function Nn({configDir:t},e){return(0,ep.readFileSync)((0,xd.join)(t,Mb[e]),"utf8").split(`
     `).flatMap(r=>{let[,s,o]=/^user (\S+) (.+)$/.exec(r)??[];return s===void 0||o===void 0?[]:{name:s,permissions:o}})}function np(t){return t.length===0?["off"]:["\
     on",...t.map(e=>`#${e}`)]}function Ju(t,e){return["ACL","SETUSER",t,"resetpass",...np(e)]}function rp(t,e){return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&
     t.rewriting===e.rewriting&&t.rejections===e.rejections&&t.fileWrites===e.fileWrites&&(t.role==="master"||Zt(t)&&Zt(e))&&t.replicas.length===e.replicas.length&&t.
@@ -130,11 +130,11 @@ data:
     e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.monitorsReplica===e.monitorsReplica&&t.isForced===e.isForced&&t.downAfter===e.downAfter&&t.hasLinkedReplica===
     e.hasLinkedReplica}var jt=require("node:path");var Cn=require("node:fs"),he=require("node:fs/promises"),v={existsSync:Cn.existsSync,link:he.link,mkdir:he.mkdir,open:he.open,readdir:he.readdir,readdirSync:Cn.readdirSync,
     readFileSync:Cn.readFileSync,rename:he.rename,rm:he.rm,stat:he.stat,utimes:he.utimes};function ye(t){try{return v.readFileSync(t,"utf8")}catch(e){if(["ENOENT","\
-    ENOTDIR"].includes(`${e.code}`))return;throw e}}var le="appendonlydir",ve="appendonly.aof.manifest",op=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,kb=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;
+    ENOTDIR"].includes(`${e.code}`))return;throw e}}var le="appendonlydir",ve="appendonly.aof.manifest",op=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/,Ob=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;
     async function eo(t){let e=await v.open((0,jt.join)(t,ve),"r").then(s=>s.readFile("utf8").finally(()=>s.close())).catch(s=>{if(s.code!=="ENOENT"&&s.code!=="ENOT\
     DIR")throw s;return""});if(!e.endsWith(`
     `))return;let n,r=[];for(let s of e.slice(0,-1).split(`
-    `)){let o=kb.exec(s);if(!o)return;let i=(0,jt.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function Dn({base:t,increments:e}){
+    `)){let o=Ob.exec(s);if(!o)return;let i=(0,jt.basename)(o[1]);o[2]==="b"?n=i:o[2]==="i"&&r.push(i)}return{base:n,increments:r}}function Dn({base:t,increments:e}){
     let n=(r,s)=>`file ${r} seq ${Ln(r)} type ${s}
     `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Ln(t){return Number(op.exec(t??"")?.[1])}function ip(t){return t.filter(e=>op.test(
     e)).sort((e,n)=>Ln(e)-Ln(n))}async function gt(t){let e=ip(await v.readdir(t)),n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.
@@ -155,8 +155,8 @@ data:
     ${e}\r
     `).join("")}`}function K(t){return Array.isArray(t)}function cp(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Ne(t){return t.kind!=="silent"?t.message:t.message??`n\
-    o reply within ${Math.round(t.afterMs)} ms`}var Pd={replyBytes:67108864,lineBytes:65536,depth:16},Ee=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},lp=32,Pb=64*1024,Ib={"+":t=>t,"-":t=>({
-    error:t}),":":Nb,"(":t=>t,",":Cb,"#":t=>t==="t"?1:0,_:()=>null},Tb=["$","!","="],_b={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    o reply within ${Math.round(t.afterMs)} ms`}var Pd={replyBytes:67108864,lineBytes:65536,depth:16},Ee=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},lp=32,kb=64*1024,Pb={"+":t=>t,"-":t=>({
+    error:t}),":":_b,"(":t=>t,",":Nb,"#":t=>t==="t"?1:0,_:()=>null},Ib=["$","!","="],Tb={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
     kind:"push",per:1},"|":{kind:"attribute",per:2}},up=13,pp=10,ro=class{constructor(e,n=Pd,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
     pp,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new Ee(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
@@ -164,7 +164,7 @@ data:
     fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
     i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==up||a[d+s+1]!==pp)throw new Ee("a bulk\
      string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
-    4):c),o}parseLine(e,n){let r=Ib[e]?.(n),s=_b[e];if(r!==void 0)this.add(r);else if(Tb.includes(e))this.startBulk(e,fp(n));else if(s)this.startList(s.kind,s.per*fp(
+    4):c),o}parseLine(e,n){let r=Pb[e]?.(n),s=Tb[e];if(r!==void 0)this.add(r);else if(Ib.includes(e))this.startBulk(e,fp(n));else if(s)this.startList(s.kind,s.per*fp(
     n));else throw new Ee(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
     if(3*n>this.limits.replyBytes)throw new Ee(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new Ee(`lists nested more than ${this.limits.
     depth} deep`);if(e==="push"&&this.open.length>0)throw new Ee("a push message inside a reply");n<0?this.add(null):(this.count(lp),this.open.push({kind:e,items:[],
@@ -172,37 +172,37 @@ data:
     open.at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(
     e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new Ee(`a rep\
     ly of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));
-    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>Pb&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function Nb(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new Ee(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Cb(t){
+    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>kb&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function _b(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new Ee(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Nb(t){
     return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function fp(t){if(!/^(-1|\d{1,15})$/.test(t))throw new Ee(
     `'${t.slice(0,40)}' is not a length`);return Number(t)}var gr=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
     timeout=setTimeout(n,Math.min(e,this.ms))}};function Id(t,e,n){let r;return new Promise((s,o)=>{let i=setTimeout(()=>s(void 0),Math.max(0,t)),a=()=>o(n?.reason);
-    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var mp=["subscribe","psubscribe","ssubscribe"],Lb=["message","pmessage","smessage"],Db=["CLIENT","REPLY","SKIP"],Fb=1e3,jb=1e4,$t=class t{constructor(e,n){this.
+    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var mp=["subscribe","psubscribe","ssubscribe"],Cb=["message","pmessage","smessage"],Lb=["CLIENT","REPLY","SKIP"],Db=1e3,Fb=1e4,$t=class t{constructor(e,n){this.
     endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new ro((r,s)=>this.receive(
     r,s),n.limits,n.encoding),this.socket=Ws(e,r=>this.take(r)),this.socket.on("error",r=>this.end(xu(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"\
     refused",message:"the connection was closed"})),n.idleTimeoutMs&&this.closeWhenIdle(n.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){return new t(
     e,n)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
     replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.
-    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??jb)){let i=performance.now()-s.sentAt;
-    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(Db,r),new Promise(i=>this.enqueue(e,i,n))}close(){
+    resolve(this.ended);let s=this.pending[this.replied],o=this.pending.length-this.replied;if(s&&o>=(this.options.maxPending??Fb)){let i=performance.now()-s.sentAt;
+    return Promise.resolve({kind:"silent",afterMs:i,message:`${o} commands without a reply`})}return r&&this.outbox.push(Lb,r),new Promise(i=>this.enqueue(e,i,n))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=Fb}=this.endpoint,r=Au(this.endpoint);this.connectTimer=new gr(n,()=>{this.readyAt===
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=Db}=this.endpoint,r=Au(this.endpoint);this.connectTimer=new gr(n,()=>{this.readyAt===
     void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&Mu(s.message);s.kind==="reply"||o?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
     let s=performance.now(),o=mp.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Td(i,{kind:"silent",
     afterMs:performance.now()-s});i.timer=new gr(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every($b)?e.map(dp).join(""):kd(e)),this.
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(jb)?e.map(dp).join(""):kd(e)),this.
     outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(n){if(!(n instanceof Ee))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.
     ended)return;let r=K(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&mp.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(K(e)&&(n||this.subscribed&&Lb.includes(String(r)))){this.options.onPush?.(e);return}let o=Wb(e);s&&2*++this.replied>=this.pending.length&&(this.
+    0)return}else if(K(e)&&(n||this.subscribed&&Cb.includes(String(r)))){this.options.onPush?.(e);return}let o=$b(e);s&&2*++this.replied>=this.pending.length&&(this.
     pending.splice(0,this.replied),this.replied=0),s?Td(s,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
     if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))Td(n,e);this.settleReady(e),this.
     settleClosed(e)}}};async function Ye(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=$t.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.
-    close(),i}function $b(t){return t.every(e=>typeof e=="string")}function Td(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Wb(t){
+    close(),i}function jb(t){return t.every(e=>typeof e=="string")}function Td(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function $b(t){
     return typeof t!="object"||t===null||K(t)?{kind:"reply",reply:t}:{kind:cp(t.error),message:t.error}}var Sr=1e3,vr=1e3,Ke={...Pd,replyBytes:6*1024*1024},Ae=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
     readyAt}ask(e,n,r,s){let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:s,timeoutMs:r},n,o)}request(e,n=vr){return new Promise(r=>this.
     ask(e,r,n))}async replyTo(e,n){let r=await this.request(e,n);return r.kind==="reply"?r.reply:void 0}async runAll(e,n){return(await Promise.all(e.map(s=>this.request(
@@ -213,34 +213,34 @@ data:
     user,password:a,connectTimeoutMs:Sr},{setup:o,limits:Ke,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};
     return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&
     (this.session=void 0)}};var Fn=class{link;constructor(e,n){this.link=new Ae({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
-    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(Ub(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
-    l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function Ub(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
+    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(Wb(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
+    l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function Wb(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
     "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"r\
     efused":"closed";default:return t.kind}}var so=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new Fn(nn(this.context,
     o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}};function nn({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[
     ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Zs(e);return{host:s,port:t.serverPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function oo(t,{
     canonical:e},n){let r=()=>t.info?.role==="master"?["stats"]:[],s=()=>t.contact!=="answered"||t.info?.role!=="master"&&!t.info?.linkUp,o=()=>["keyspace","stats",
-    ...s()?["server","modules"]:[]],i=n&&Hb(n);return{info:{commands:()=>[["INFO","replication","persistence",...n?o():r()]],take:(a,d)=>{let c=typeof a=="string"?Gs(
+    ...s()?["server","modules"]:[]],i=n&&Bb(n);return{info:{commands:()=>[["INFO","replication","persistence",...n?o():r()]],take:(a,d)=>{let c=typeof a=="string"?Gs(
     a):void 0;if(!c)return!1;let l=c.replicas.map(w=>({...w,address:e(w.address)})),u=!n&&/\nsync_full:(\d+)/.exec(String(a))?.[1],p=n&&/\nslave_read_repl_offset:(\d+)/.
     exec(String(a))?.[1],f=n&&/\nsecond_repl_offset:(\d+)/.exec(String(a))?.[1],m=n&&/\nunexpected_error_replies:(\d+)/.exec(String(a))?.[1],y={...c,master:e(c.master),
-    replicas:l,...p&&{receivedOffset:Number(p)},...n&&{fileWrites:Vb(String(a))},...m&&{rejections:Number(m)},...n&&{engine:Bb(String(a),i)??t.info?.engine},...f&&{
-    previousEnd:Number(f)-1},...u&&{fullSyncs:Number(u)},...n&&{...qb(String(a),n),keys:$u(String(a))}},S=rp(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function Bb(t,e){
-    return t.includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??[]).sort(),...e?[e]:[]].join(" "):void 0}function Hb({configDir:t}){
+    replicas:l,...p&&{receivedOffset:Number(p)},...n&&{fileWrites:Hb(String(a))},...m&&{rejections:Number(m)},...n&&{engine:Ub(String(a),i)??t.info?.engine},...f&&{
+    previousEnd:Number(f)-1},...u&&{fullSyncs:Number(u)},...n&&{...Vb(String(a),n),keys:$u(String(a))}},S=rp(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function Ub(t,e){
+    return t.includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??[]).sort(),...e?[e]:[]].join(" "):void 0}function Bb({configDir:t}){
     let e=N((0,yp.join)(t,"redis.conf"))?.match(/^rename-command .*$/gm);return e?`renames:${(0,hp.createHash)("sha256").update(e.sort().join()).digest("hex").slice(
-    0,8)}`:void 0}function Vb(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];return Number(e??0)+Number(n??0)-Number(t.includes(
+    0,8)}`:void 0}function Hb(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];return Number(e??0)+Number(n??0)-Number(t.includes(
     `
-    rdb_bgsave_in_progress:1`))}function qb(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
+    rdb_bgsave_in_progress:1`))}function Vb(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
     aof_rewrite_in_progress:1`)&&ap(r),i=t.includes(`
-    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var Gb=3e3,gp=50,io=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(oo(e,this.
+    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var qb=3e3,gp=50,io=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(oo(e,this.
     context.memberNames,this.context.settings).info.take(await this.send("INFO","replication","persistence","keyspace","stats")??null,0,[]),!e.info)throw new Error(
-    "the server does not reply");return e.info}async save(){let e=!1;for(let n=0;n<Gb;n+=gp){let r=X(String(await this.send("INFO","persistence"))),s=r.get("rdb_bgs\
+    "the server does not reply");return e.info}async save(){let e=!1;for(let n=0;n<qb;n+=gp){let r=X(String(await this.send("INFO","persistence"))),s=r.get("rdb_bgs\
     ave_in_progress")==="0"&&r.get("loading")==="0";if(s&&r.get("rdb_changes_since_last_save")==="0"&&r.get("rdb_saves")!=="0")return;s&&!e&&await this.send("BGSAVE",
     "SCHEDULE"),e||=s,await(0,Sp.setTimeout)(gp)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.
     me)?.replyTo(e)}};var vp="redis-sentinel:",it=`${vp}agent:mark`,wp=`${vp}agent:confirm`;function Wt(t){return t.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Nd(n("\
-    addr")),field:n}})}function Nd(t){return t.startsWith("/")?"relay":t.replace(/:\d+$|[[\]]/g,"")}function bp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(
+    addr")),field:n}})}var Gb="relay";function Nd(t){return t.startsWith("/")?Gb:t.replace(/:\d+$|[[\]]/g,"")}function bp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(
     e("idle")),isSubscriber:e("flags").includes("P")}}function ao(t){let e=new Map;for(let{host:n,field:r}of t){let{connections:s=0,idle:o=0}=e.get(n)??{},i=Number(
     r("idle"))*1e3>=3e3&&!/[bP]/.test(r("flags"));e.set(n,{host:n,connections:s+1,idle:o+Number(i)})}return[...e.values()].sort((n,r)=>r.connections-n.connections)}
     function Rp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes("b")?e("id"):[]})}function at(t){let e=Me(t),n=r=>Number(e.get(r)??-1);return{master:Cd(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
@@ -671,16 +671,10 @@ data:
     let{settings:r,transport:s}=this.context,o=await to(r.dataDir),i=X(String(await s.localServer?.replyTo(["INFO","replication","persistence"]))),{replicationId:a,
     offset:d}=Uu(i),c=Number(i.get("aof_current_size"))+Number(i.get("aof_buffer_length"));if(a!==n||i.get("aof_rewrite_in_progress")!=="0"||Number.isNaN(c))return;
     let l=Ur(r.dataDir),u=l?.epoch!==e||l.id!==n||l.base!==o,p=l?.id===n?l.since:Date.now();(u||l.offset!==d)&&await vf(r.dataDir,{epoch:e,id:n,offset:d,since:p,base:o,
-    size:c},u)}};var Pm={VolumeNotWritable:{finding:"error",blocksStart:!0,fix:"Give the volume's folder to that user with `chown -R` on its node, or set `pod.securityContext.ru\
-    nAsUser` to its owner if that is not root: see docs/runbooks.md#redissentinelvolumenotwritable"},VolumeTooNew:{finding:"error",blocksStart:!0,fix:"Synthesize th\
-    e manifests with the newer release of cdk8s-redis-sentinel that wrote the volume, and apply them: see docs/runbooks.md#redissentinelvolumetoonew"},VolumeShared:{
-    finding:"error",blocksStart:!0,fix:"Give each PersistentVolume its own folder: see docs/runbooks.md#redissentinelvolumeshared"},LauncherUnreachable:{finding:"er\
-    ror",blocksStart:!0,fix:"Remove `pod.runtimeClassName`, or make the runtime share the volume `run`: see docs/platforms.md#gvisor"},HelloIgnored:{finding:"error",
-    fix:"Set `engine` to a tested version: see docs/runbooks.md#redissentinelhelloignored"},HardLinksUnsupported:{finding:"warning",fix:"Use block storage instead o\
-    f a file share: see docs/runbooks.md#redissentinelhardlinksunsupported"}};var si=["maxclients","client-output-buffer-limit","maxmemory-clients"];function Im(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
+    size:c},u)}};var si=["maxclients","client-output-buffer-limit","maxmemory-clients"];function Pm(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
     return r}function oi(t){return 1.1*t+16*2**20}function Se(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));
     return`${Number((t/1024**n).toFixed(1))} ${e[n]}`}function Ec(t){return`${Math.round(t*100)}%`}function Ac({usedMemory:t,maxmemory:e}){return e===0?Se(t):`${Se(
-    t)} of ${Se(e)} (${Ec(t/e)})`}var Jr=900,Zr=1e3,Tm=60,Lm=.9,wE=.8,xc=.15,bE=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,RE=.05,Oc=4*2**20,ai=100,EE=10,AE=14,_m=5,ME=60,Dm={
+    t)} of ${Se(e)} (${Ec(t/e)})`}var Jr=900,Zr=1e3,Im=60,Cm=.9,wE=.8,xc=.15,bE=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,RE=.05,Oc=4*2**20,ai=100,EE=10,AE=14,Tm=5,ME=60,Lm={
     VolumeNotWritable({unmet:t}){if(!t?.access)return;let{path:e,owner:n,mode:r,user:s}=t.access;return{reason:"PermissionDenied",message:`User ${s} has no permissi\
     on to use ${e}, which belongs to ${n} and has mode ${r}.`}},VolumeTooNew({unmet:t}){return t?.newerFormat===void 0?void 0:{reason:"NewerFormat",message:`The vol\
     ume has format ${t.newerFormat}, but this release only reads format ${1}. No file has been changed.`}},VolumeShared({unmet:t}){return t?.otherOwner===void 0?void 0:
@@ -693,8 +687,8 @@ data:
     if(!t||e===void 0)return;let{residentMemory:r,usedMemory:s,maxmemory:o}=t,i=`The server occupies ${Se(r)} of its limit of ${Se(e)}, for ${Se(s)} of data.`;if(n!==
     void 0)return{reason:"MaxmemoryLowered",message:`${i} To prevent an OOM kill, the agent has lowered maxmemory from ${Se(n)} to ${Se(o)}.`};let a=Math.max(wE*e,oi(
     o));return r>a?{reason:"NearLimit",message:i}:void 0},MemoryFull({master:t,workload:e}){if(!t||!e)return;let{oomErrors:n=1/0,refusedSubscriptions:r=1/0}=e.secondsSince;
-    if(!(n<Tm&&Nm(e))&&t.refusal?.reason!=="OOM")return;let o=`Writes fail with OOM: the master uses ${Ac(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}.`;return r>=
-    Tm?{reason:"OOM",message:o}:{reason:"SubscribeRefused",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and some clients fi\
+    if(!(n<Im&&_m(e))&&t.refusal?.reason!=="OOM")return;let o=`Writes fail with OOM: the master uses ${Ac(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}.`;return r>=
+    Im?{reason:"OOM",message:o}:{reason:"SubscribeRefused",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and some clients fi\
     nd no master.`}},ClientLimitReached({master:t,workload:e}){let n=t?.refusal?.reason==="MaxClients"?t.refusal:void 0;if(!e||!n&&e.clients<e.maxClients)return;let r=`\
     The server rejects new connections: ${e.clients} of ${e.maxClients} are open.`;return{reason:"MaxClients",message:n?`${r} ${n.message}`.trim():r}},AppendOnlyFails({
     workload:t}){if(t?.hasAofWriteFailed)return{reason:"WriteFailed",message:"The server cannot write to its append-only file."};if(t?.hasAofRewriteFailed)return{reason:"\
@@ -705,7 +699,7 @@ data:
     A test write to the master failed: ${r.message}`}},WritesThrottled({replication:t}){return t?.isThrottled?{reason:"SlowReplicas",message:"The master slows its w\
     riters with pauses, because its replicas cannot keep up."}:void 0},ReplicaLagging({replication:t}){return t?.lagging.length?{reason:"Lagging",message:`${t.lagging.
     map(({ordinal:n,lagMs:r})=>`Server ${n} lags by ${(r/1e3).toFixed(1)} s.`).join(" ")} The limit is ${t.limitMs/1e3} s.`}:void 0},CommandRejected({rejectedCommands:t}){
-    if(!t)return;let e=t.slice(0,_m).join(", ");return{reason:"Skipped",message:`${e?`The replica has skipped ${e}, which failed there.`:"The replica has skipped a \
+    if(!t)return;let e=t.slice(0,Tm).join(", ");return{reason:"Skipped",message:`${e?`The replica has skipped ${e}, which failed there.`:"The replica has skipped a \
     command, or its master had before its promotion."} Its data may differ from the master's.`}},AgentsUnreachable({replication:t}){return t?.serversWithoutAgent===
     void 0?void 0:{reason:"NoConnection",message:`No switchover to ${t.serversWithoutAgent} is possible, because the agents have no connection on port ${js}.`}},FailoverImpossible({
     replication:t}){let e=t?.failoverObstacle;return e&&{...e,message:`No failover is possible if this pod is lost. ${e.message}`}},UserChanged({changedUsers:t=[]}){
@@ -714,85 +708,85 @@ data:
     t ${Math.max(1,Math.ceil(e/60))} min. Raise resources.gateway.memory.`};let n=i=>t?.secondsSince[i]??1/0,r=si.reduce((i,a)=>n(a)<n(i)?a:i);if(n(r)>Jr)return;let o=`\
     The server has disconnected or rejected clients in the last ${Math.max(1,Math.ceil(n(r)/60))} min because of ${r}.`;return{reason:r,message:o}},MemoryLimitLowered({
     memoryLimit:t}){return t?.isLowered?{reason:"Lowered",message:`The memory limit was lowered from ${Se(t.planned)} to ${Se(t.limit)}, so the next fork may be OOM\
-    -killed.`}:void 0},SettingNotRestored({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>!n);return Cm(e,n=>`The topology's guarantees do not apply, becaus\
+    -killed.`}:void 0},SettingNotRestored({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>!n);return Nm(e,n=>`The topology's guarantees do not apply, becaus\
     e a client set ${n}.`)},ClockSkew({clockAheadMs:t=0}){if(Math.abs(t)<Zr)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behind","behind"],r=Math.abs(t/1e3).toFixed(1);
     return{reason:e,message:`The clock is ${r} s ${n} the other servers.`}},ClockStepped({clockStep:t}){if(!t||t.secondsAgo>Jr)return;let e=t.ms>0?"Forward":"Back",
     n=Math.abs(t.ms/1e3).toFixed(1);return{reason:e,message:`The node's clock has stepped ${e.toLowerCase()} by ${n} s.`}},SlowDisk({disk:{latencyMs:t=0}={}}){if(!(t<
     ai))return{reason:"SlowFsync",message:`The disk is slow: an fsync on the data volume takes about ${t} ms.`}},CertificateExpiring({certificate:t}){if(!t||t.days>=
     AE)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"Expired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`The certificate \
     expires in ${t.days} days, on ${e}.`}},CertificateIgnored({certificate:t}){return t?.ignored===void 0?void 0:{reason:"Invalid",message:`The certificate was not \
-    replaced, because the new one in the Secret is invalid: ${t.ignored}.`}},MemoryNearLimit({workload:t}){if(!(!t||t.canEvict||!Nm(t)))return{reason:"NearlyFull",message:`\
-    The server uses ${Ac(t)}. At 100%, writes fail.`}},ClientsNearLimit({workload:t}){if(!(!t||t.clients<=Lm*t.maxClients))return{reason:"NearlyFull",message:`${t.clients}\
+    replaced, because the new one in the Secret is invalid: ${t.ignored}.`}},MemoryNearLimit({workload:t}){if(!(!t||t.canEvict||!_m(t)))return{reason:"NearlyFull",message:`\
+    The server uses ${Ac(t)}. At 100%, writes fail.`}},ClientsNearLimit({workload:t}){if(!(!t||t.clients<=Cm*t.maxClients))return{reason:"NearlyFull",message:`${t.clients}\
      of ${t.maxClients} connections are open.`}},VolumeFilling({volume:t}){return!t||t.available>=xc*t.size?void 0:{reason:"NearlyFull",message:`Only ${Ec(t.available/
     t.size)} of the volume (${Se(t.size)}) is free.`}},OldDataKept({volume:t}){if(!t?.kept)return;let{names:e,bytes:n}=t.kept,r=e.some(o=>bE.test(o));if(!r&&n<=RE*t.
     size)return;let s=`Copies of old data use ${Se(n)} of ${Se(t.size)} in ${Qs}/redis: ${e.join(", ")}.`;return r?{reason:"MayHoldWrites",message:`${s} They may ho\
     ld writes that the master lacks.`}:{reason:"Kept",message:s}},HardLinksUnsupported({unmet:t}){if(t?.linkError===void 0)return;let e=`The volume does not support\
      hard links (${t.linkError}). The agent must copy the data files to keep them, and cannot keep them before a full sync that it has not ordered.`;return{reason:t.
     linkError,message:e}},DataFileIgnored({volume:t}){return t?.misplaced?.length?{reason:"Misplaced",message:`The server has not loaded ${t.misplaced.map(n=>`${Qs}\
-    /${n}`).join(", ")}.`}:void 0},SettingChanged({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);return Cm(e,n=>`A client set ${n}. The agent has undone\
+    /${n}`).join(", ")}.`}:void 0},SettingChanged({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);return Nm(e,n=>`A client set ${n}. The agent has undone\
      that.`)},ConfigurationDrift({runtimeChanges:{users:t,settings:e}={users:[],settings:[]}}){let n=[...e.map(({setting:s,found:o,expected:i})=>`${s} is ${Mc(o)} i\
-    nstead of ${Mc(i)} (set ${xE(s)})`),...t.map(s=>`the ACL user ${Mc(s)} was added (set auth.users)`)];if(n.length===0)return;let r=n.splice(_m).length;return r>0&&
-    n.push(`and ${r} more`),{reason:"NotInTopology",message:`A failover or restart will lose runtime changes: ${n.join(", ")}.`}}},kc=Object.keys(Dm);function Ot(t){
-    return kc.flatMap(e=>{let n=Dm[e](t);return n?[{type:e,...n}]:[]})}function Nm({usedMemory:t,maxmemory:e}){return e>0&&t>Lm*e}function Cm(t,e){if(t.length===0)return;
+    nstead of ${Mc(i)} (set ${xE(s)})`),...t.map(s=>`the ACL user ${Mc(s)} was added (set auth.users)`)];if(n.length===0)return;let r=n.splice(Tm).length;return r>0&&
+    n.push(`and ${r} more`),{reason:"NotInTopology",message:`A failover or restart will lose runtime changes: ${n.join(", ")}.`}}},kc=Object.keys(Lm);function Ot(t){
+    return kc.flatMap(e=>{let n=Lm[e](t);return n?[{type:e,...n}]:[]})}function _m({usedMemory:t,maxmemory:e}){return e>0&&t>Cm*e}function Nm(t,e){if(t.length===0)return;
     let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).join(" "),message:e(n.join(", and "))}}function Mc(t){
     return JSON.stringify(t.slice(0,ME))}function xE(t){return{maxmemory:"maxmemory","maxmemory-clients":"memory","client-output-buffer-limit":"memory","io-threads":"\
-    ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var OE=1e4,Fm=1e3,kE=250,es=500,jm=5,PE=8,IE=h({samples:[]},"the server has no volume"),TE=h({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
-    e written");function $m(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return _E(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
-    return h({...e,finishedAt:s},"the agent has just started");if(!i){let w=s-d;if(!(w>=OE||w>=Fm&&Pc(t,e)))return h(e,"no test write is due");let b=n(),E=h({...e,pending:{
+    ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var OE=1e4,Dm=1e3,kE=250,es=500,Fm=5,PE=8,IE=h({samples:[]},"the server has no volume"),TE=h({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
+    e written");function jm(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return _E(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
+    return h({...e,finishedAt:s},"the agent has just started");if(!i){let w=s-d;if(!(w>=OE||w>=Dm&&Pc(t,e)))return h(e,"no test write is due");let b=n(),E=h({...e,pending:{
     number:b,since:s}},"testing the disk"),_=Pc(t,e)?es:void 0;return{...E,orders:[{do:"probe-disk",number:b}],again:_}}let c=s-i.since,l=c>=es||void 0,u=o.get(i.number);
     if(u===void 0)return l?h(a.isStalled?e:{...e,health:{...a,isStalled:l}},"the disk is stalled"):{...h(e,"testing the disk"),again:es-c};let p=[c,...e.samples].slice(
-    0,jm),f=u==="failed"||void 0,m={latencyMs:NE(p),isStalled:l,hasFailed:f,isFull:u==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(m)===
+    0,Fm),f=u==="failed"||void 0,m={latencyMs:NE(p),isStalled:l,hasFailed:f,isFull:u==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(m)===
     JSON.stringify(a);return{...h({finishedAt:s,samples:p,health:S?a:m},"the disk was tested"),log:y}}function _E({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
-    if(n)return TE;if(!e)return IE;let s=t-r>=es?{latencyMs:0,isStalled:!0}:void 0;return{...h({samples:[],savingSince:r,health:s},"writing the record"),again:es}}function Wm(t,e){
+    if(n)return TE;if(!e)return IE;let s=t-r>=es?{latencyMs:0,isStalled:!0}:void 0;return{...h({samples:[],savingSince:r,health:s},"writing the record"),again:es}}function $m(t,e){
     return!t.plan.persistent||!(e.pending||Pc(t,e))}function Pc(t,{samples:e,health:n}){let{now:r,confirmPendingSince:s=r,agents:o}=t;if(e.length===0)return!0;let i=Math.
-    min(C(t)?.pendingSince??r,s);if(r-i>=kE||n?.hasFailed||n?.isFull||(R(t)?.linkDownMs??0)>Fm)return!0;for(let{report:a}of o.values())if(a.disk?.isStalled||wn(a))return!0;
-    return Math.max(n?.latencyMs??0,...e)>=ai}function NE(t){let e=t.toSorted((n,r)=>r-n)[jm>>1]??0;return e<PE?0:Number(e.toPrecision(1))}function wn({disk:t}){return t!==
+    min(C(t)?.pendingSince??r,s);if(r-i>=kE||n?.hasFailed||n?.isFull||(R(t)?.linkDownMs??0)>Dm)return!0;for(let{report:a}of o.values())if(a.disk?.isStalled||wn(a))return!0;
+    return Math.max(n?.latencyMs??0,...e)>=ai}function NE(t){let e=t.toSorted((n,r)=>r-n)[Fm>>1]??0;return e<PE?0:Number(e.toPrecision(1))}function wn({disk:t}){return t!==
     void 0&&t.latencyMs>=ai}function oe({disk:t}){return!!(t?.hasFailed||t?.isStalled)}function Kn(t,e){let n=[e,...T(t)].filter(s=>s?.disk?.isStalled),{length:r}=t.
-    plan.servers;return n.length>1&&n.some(s=>s?.isLeading)&&r-n.length<O(r)}var CE=6e4,Um={first:3e5,max:864e5};function Bm(t,e,n){let[r,s]=[R(t)?.engine,j(t,e.master)?.engine];return r!==void 0&&s!==void 0?r===s:n===e.epoch}function Hm(t,e,n,r){
+    plan.servers;return n.length>1&&n.some(s=>s?.isLeading)&&r-n.length<O(r)}var CE=6e4,Wm={first:3e5,max:864e5};function Um(t,e,n){let[r,s]=[R(t)?.engine,j(t,e.master)?.engine];return r!==void 0&&s!==void 0?r===s:n===e.epoch}function Bm(t,e,n,r){
     let s=DE(t,e,n),i=s.rejectedAt!==void 0&&e.rejectedAt===void 0&&t.plan.persistent?[{do:"set-fact",fact:"skipped",holds:!0}]:[];return{...LE(t,s,n,r),orders:i}}function LE(t,e,n,r){
     let{repair:s}=e,o=n?.isLeading&&FE(t,n,r)?jE(t):[];if(s?.ordinal!==void 0){let d=o.includes(s.ordinal)?s:{...s,ordinal:void 0};return h({...e,repair:d},`repairi\
-    ng server ${s.ordinal}`)}let[i]=o;if(i===void 0||s&&t.now-s.at<s.delayMs)return h(e,"no repair is due");let a=s?Math.min(2*s.delayMs,Um.max):Um.first;return{...h(
+    ng server ${s.ordinal}`)}let[i]=o;if(i===void 0||s&&t.now-s.at<s.delayMs)return h(e,"no repair is due");let a=s?Math.min(2*s.delayMs,Wm.max):Wm.first;return{...h(
     {...e,repair:{ordinal:i,at:t.now,delayMs:a}},`repairing server ${i}`),log:[g("repair-ordered",{replica:D(t,i)})]}}function DE(t,e,n){let{now:r,server:s,epochRecord:o,
     plan:i}=t,d=(e.run??s.run)===s.run?{...e,run:s.run}:{run:s.run,repair:e.repair},c=R(t);if(c?.rejections===void 0)return d;let l={...d,count:c.rejections};if(c.role===
     "master"){let f=y=>y.hasCaughtUp&&y.term.epoch===n?.term.epoch&&!y.skipped;return n?.isLeading&&T(t).filter(f).length>=i.servers.length-1?{...l,rejectedAt:void 0}:
     l}return c.loading||c.streamOffset===void 0?{...l,rejectedAt:void 0}:c.rejections>(d.count??0)?{...l,rejectedAt:r}:j(t,o?.term.master)?.skipped!==void 0&&c.linkUp&&
-    c.previousEnd!==void 0?{...l,rejectedAt:l.rejectedAt??r}:l}function Vm({count:t=0,rejectedAt:e},n){return n.role==="replica"&&!n.loading&&n.streamOffset!==void 0&&
+    c.previousEnd!==void 0?{...l,rejectedAt:l.rejectedAt??r}:l}function Hm({count:t=0,rejectedAt:e},n){return n.role==="replica"&&!n.loading&&n.streamOffset!==void 0&&
     (e!==void 0||(n.rejections??0)>t)}function FE(t,e,n){let{servers:r,minReplicas:s}=t.plan,o=T(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.server==="running"&&!oe(a)),
     i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&e.canServe&&i&&o.length>=Math.max(r.length-1,s+1)}function jE(t){return T(t).flatMap(
-    ({ordinal:e,skipped:n})=>n==="earlier"?[e]:[])}function qm(t,{rejectedAt:e,repair:n}){let r=e!==void 0&&t.now-e<CE;return{engine:R(t)?.engine,skipped:e===void 0?
-    void 0:r?"recently":"earlier",repairs:n?.ordinal}}function Gm(t,e){let n=j(t,e?.term.master);return e?.skipped==="earlier"&&e.hasCaughtUp&&n?.isLeading===!0&&n.
-    repairs===e.ordinal}var Ym=2e3,$E=0,WE="none",di=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
+    ({ordinal:e,skipped:n})=>n==="earlier"?[e]:[])}function Vm(t,{rejectedAt:e,repair:n}){let r=e!==void 0&&t.now-e<CE;return{engine:R(t)?.engine,skipped:e===void 0?
+    void 0:r?"recently":"earlier",repairs:n?.ordinal}}function qm(t,e){let n=j(t,e?.term.master);return e?.skipped==="earlier"&&e.hasCaughtUp&&n?.isLeading===!0&&n.
+    repairs===e.ordinal}var Gm=2e3,$E=0,WE="none",di=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
     this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader($E,WE,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
     sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s;this.sendHello(i,a,e,n)}}setDownAfter(e){let{settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,
     "down-after-milliseconds",String(e)];this.sentinels.link(r.nearest)?.request(s)}claimRestart(e){this.sentinels.link(this.context.plan.nearest)?.request(["CLIENT",
     "SETNAME",e?Ld:""])}reconnect(){let{settings:e,plan:n,passwords:r}=this.context;this.sentinels.link(n.nearest)?.runAll(Ic(e.masterName,r.used))}askForLeader(e,n,r){
     let{settings:s,plan:o,changed:i}=this.context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=this.sentinels.reportedBy(
-    a).port||s.redisPort;(async()=>{let p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",c,String(l),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,Ym),[,m,y]=f&&K(f)?
+    a).port||s.redisPort;(async()=>{let p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",c,String(l),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,Gm),[,m,y]=f&&K(f)?
     f:[],S=this.seen.get(a);S&&typeof m=="string"&&(S.vote={order:r,leader:m,epoch:Number(y)}),i()})()}}async sendHello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.
     context,{masterName:d,redisPort:c,sentinelPort:l,tls:u}=o,p=this.sentinels.link(e),f=u?.transition&&await p?.replyTo(["SENTINEL","GET-MASTER-ADDR-BY-NAME",d]),m=jn(
     f??null)?.host??this.sentinels.reportedBy(e).master,w=[...[a.like(m,i.sentinels[n]),l,i.sentinelIds[n],s],d,a.like(m,r),c,s].join(",");await p?.request(["PUBLIS\
-    H","__sentinel__:hello",w],Ym)}};function Ic(t,e){let n=de(e,"sentinel");return[["SENTINEL","CONFIG","SET","sentinel-pass",n],["SENTINEL","SET",t,"auth-pass",n]]}var fi=require("node:path");var Km="counted-keys";function Xn(t,e){return t.startsWith(`${e}-`)}var Xm={writing:2,idle:12};function zm(t,e,n,r){let{position:s,received:o,snapshot:i}=t.data,a=s.epoch>0&&s.epoch<e.term.epoch?th(e):e.term,d=r&&r.term.epoch>=s.
+    H","__sentinel__:hello",w],Gm)}};function Ic(t,e){let n=de(e,"sentinel");return[["SENTINEL","CONFIG","SET","sentinel-pass",n],["SENTINEL","SET",t,"auth-pass",n]]}var fi=require("node:path");var Ym="counted-keys";function Xn(t,e){return t.startsWith(`${e}-`)}var Km={writing:2,idle:12};function Xm(t,e,n,r){let{position:s,received:o,snapshot:i}=t.data,a=s.epoch>0&&s.epoch<e.term.epoch?eh(e):e.term,d=r&&r.term.epoch>=s.
     epoch?r.term:a,l=n&&i&&i.replicationId===r?.stream?.id?{epoch:d.epoch,id:i.replicationId,offset:i.offset}:void 0,u=d.isWritable?l:o,p=r?.incarnation??t.incarnation?.
-    record?.id,f=d===r?.term?r.isSealed:void 0;return{term:d,incarnation:p,stream:u,expectsSync:!l,isExpendable:r?.isExpendable,isSealed:f}}function Qm(t,e,n,r){let{
+    record?.id,f=d===r?.term?r.isSealed:void 0;return{term:d,incarnation:p,stream:u,expectsSync:!l,isExpendable:r?.isExpendable,isSealed:f}}function zm(t,e,n,r){let{
     term:s}=e,{id:o,load:i}=t.incarnation?.record??{},a={epoch:s.epoch,id:n.replicationId,offset:n.streamOffset??0},d=n.role==="master"||n.streamOffset!==void 0?a:r?.
-    stream;if(!Tc(t,e,n)){let f=ho(ci(t,s)??s,n.replicationId),m=n.role==="replica"&&f<1/0&&(n.streamOffset??1/0)<=f;return{term:th(e),...r,stream:d,...m&&{isSealed:m}}}
+    stream;if(!Tc(t,e,n)){let f=ho(ci(t,s)??s,n.replicationId),m=n.role==="replica"&&f<1/0&&(n.streamOffset??1/0)<=f;return{term:eh(e),...r,stream:d,...m&&{isSealed:m}}}
     let c=d??a,u=!(r!==void 0&&r.stream?.id===c.id&&!r.isExpendable)&&(i?.state??"complete")!=="complete",p=!s.isWritable&&(u||n.keys===0);return{term:s,incarnation:o,
     stream:c,isExpendable:p}}function Tc(t,{term:e,joinedWith:n},r){return e.master!==t.plan.ordinal?r.linkUp&&r.master===D(t,e.master):n?.run===t.server.run&&(r.role===
-    "master"||!e.isWritable)}function Jm(t,e){return!t.expectsSync&&(ts(t,e)||e.role==="master"&&e.previousEnd===void 0)}function Zm(t,e){return e.role==="replica"&&
-    e.streamOffset!==void 0&&!ts(t,e)}function ts({stream:t},{replicationId:e,streamOffset:n=0,previousId:r}){return!!t&&(e===t.id&&n>=t.offset||r===t.id)}function eh(t,e,n,r,s){
+    "master"||!e.isWritable)}function Qm(t,e){return!t.expectsSync&&(ts(t,e)||e.role==="master"&&e.previousEnd===void 0)}function Jm(t,e){return e.role==="replica"&&
+    e.streamOffset!==void 0&&!ts(t,e)}function ts({stream:t},{replicationId:e,streamOffset:n=0,previousId:r}){return!!t&&(e===t.id&&n>=t.offset||r===t.id)}function Zm(t,e,n,r,s){
     let{plan:o,epochRecord:i}=t,{term:a,stream:d}=r;if(r.isExpendable||ts(r,n)||s.snapshot?.replicationId===n.replicationId&&s.snapshot.offset<=(n.streamOffset??-1))
     return!0;if(e.epoch===a.epoch&&(a.master===o.ordinal||a.isWritable&&d)||!i||a.isWritable&&s.position.epoch>a.epoch)return!1;let c=a.isWritable||!d?void 0:{...d,
-    since:0},l=Qe({...t,data:{there:!0,position:s.position,received:c}}),u=Xe({...i,term:a},o.ordinal,l),{markedWritesEnd:p,unmarkedSeconds:f=0}=s,m=f<=Xm.writing?p:
-    void 0,y=s.position.epoch===a.epoch?m:u.estimate,S=a.isWritable?o.strict:!e.isWritable;if(a.isWritable&&!S&&e.epoch!==a.epoch&&f>Xm.idle)return!1;let w=u.wasMaster||
+    since:0},l=Qe({...t,data:{there:!0,position:s.position,received:c}}),u=Xe({...i,term:a},o.ordinal,l),{markedWritesEnd:p,unmarkedSeconds:f=0}=s,m=f<=Km.writing?p:
+    void 0,y=s.position.epoch===a.epoch?m:u.estimate,S=a.isWritable?o.strict:!e.isWritable;if(a.isWritable&&!S&&e.epoch!==a.epoch&&f>Km.idle)return!1;let w=u.wasMaster||
     s.isIdle?y:void 0,A=u.wasMaster&&S?0:w,{id:b,offset:E}=d??{};return mo({term:a,position:u,streamId:b,seenOffset:E,neededOffset:A,isSealed:r.isSealed},e)}function ci({
     plan:t,agents:e},n){if(n.ancestry||n.master===t.ordinal)return n;let r=e.get(n.master??-1)?.report.term;return r?.epoch===n.epoch&&r.master===n.master?r:void 0}
-    function th({term:t}){return{...t,master:void 0}}var ut=require("node:fs/promises"),ns=require("node:path");var UE=24*3600*1e3,BE=6e4,HE=2,VE=/\.(rdb|aof)$|^appendonlydir$/,li=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
+    function eh({term:t}){return{...t,master:void 0}}var ut=require("node:fs/promises"),ns=require("node:path");var UE=24*3600*1e3,BE=6e4,HE=2,VE=/\.(rdb|aof)$|^appendonlydir$/,li=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
     measure(),this.measuring}async measure(){let e=await(0,ut.statfs)(this.folder).catch(()=>{}),n=(0,ns.join)(this.folder,"redis"),r=(await zn(n)).filter(({name:i,
     ageMs:a})=>Xn(i,"uncompared")?a>BE:!Xn(i,"covered")).map(({name:i})=>i),s={names:r,bytes:await rs(n,r)},o=(await(0,ut.readdir)(this.folder).catch(()=>[])).filter(
     i=>VE.test(i));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:s,misplaced:o},this.measuring=void 0}};async function zn(t){let e=(await(0,ut.readdir)(
     t).catch(()=>[])).filter(r=>ec.test(r)).sort(),n=r=>(0,ut.lstat)((0,ns.join)(t,r)).then(({ctimeMs:s})=>s,Date.now);return Promise.all(e.map(async r=>({name:r,ageMs:Date.
     now()-await n(r)})))}async function _c(t,e=0){let n=await ue(t),r=(HE+e)*(n?await rs(n.path,[""]):0),{bsize:s,blocks:o,bavail:i}=await(0,ut.statfs)(t);return i*
-    s-r>=xc*o*s}async function nh(t,e){let n=(await zn((0,ns.join)(t,"redis"))).filter(({name:r})=>Xn(r,"covered"));for(let{name:r,ageMs:s}of n.sort((o,i)=>i.ageMs-
+    s-r>=xc*o*s}async function th(t,e){let n=(await zn((0,ns.join)(t,"redis"))).filter(({name:r})=>Xn(r,"covered"));for(let{name:r,ageMs:s}of n.sort((o,i)=>i.ageMs-
     o.ageMs)){let o=s>=UE;if(!o&&await _c(t))return!0;await Rt(t,r),e(g("files-deleted",{folder:r,reason:o?"expired":"low-disk-space"}))}return!1}async function rs(t,e){
     let n=0;for(let r of e){let s=(0,ns.join)(t,r),o=await(0,ut.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await rs(s,await(0,ut.readdir)(s).catch(()=>[])):o?.size??
     0}return n}var ui=require("node:path");var Nc="held",pi=class{constructor(e){this.dataDir=e;this.folder=(0,ui.join)(e,"redis",Nc),this.notePath=`${this.folder}.json`}dataDir;folder;notePath;get source(){
@@ -803,7 +797,7 @@ data:
     readdir(this.folder))await Bt((0,ui.join)(this.folder,n));v.existsSync(this.notePath)&&await v.rename(this.notePath,(0,ui.join)(this.folder,Io)),await Wr(this.dataDir,
     Nc,e)}readNote(){return Ce(ye(this.notePath))}async writeNote(e){let n=await v.open(this.notePath,"w",rt);await n.writeFile(xe(e)).finally(()=>n.close())}};var qE=6e4,GE=500,YE=1e3,mi=class{constructor(e){this.props=e;this.held=new pi(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
     let{held:r,props:s}=this,o=s.observed(),{epochRecord:i,plan:a,agents:d}=o;return!a.persistent||!i?n():this.inTurn(async()=>{let c=r.readNote();await r.areReplaced()&&
-    await(await this.isLastSnapshotOf(c)?r.release():this.keepHeld());let l=await n();if(await r.release(),this.note=ct(o)?zm(o,i,e==="snapshot",c):void 0,!this.note)
+    await(await this.isLastSnapshotOf(c)?r.release():this.keepHeld());let l=await n();if(await r.release(),this.note=ct(o)?Xm(o,i,e==="snapshot",c):void 0,!this.note)
     return l;let u=[...d.values()].find(({report:y})=>y.isLeading)?.report.term,p=Xe({...i,term:this.note.term},a.ordinal,Qe(o)),f=!s.isChosen()&&!this.isInherited(
     this.note.term,p,u),m=f||!s.isChosen()&&await _c(s.dataDir,1);return await r.writeNote(this.note).then(()=>r.hold(m)).catch(y=>f&&Lc(y)),l})}async beforeRecord({
     term:e,joinedWith:n}){let{held:r,props:s}=this,o=s.observed(),{plan:i,epochRecord:a}=o;if(!i.persistent||!a||e===a.term||(e.master??i.ordinal)===i.ordinal||!n||
@@ -821,81 +815,81 @@ data:
     ()=>this.holdCurrentFiles()),await e.areComplete()||await e.hold(!0))}).catch(Lc)}async holdCurrentFiles(e){let{held:n,props:r}=this,s=await n.currentVersion(),
     o=s!==await n.heldVersion(),i=o||!e?await r.server.info():e,a=r.observed(),d=a.epochRecord;if(!d||!Cc(i))throw new Error("the server has not written its data to\
      disk yet");if(i.role==="replica"&&i.streamOffset===void 0&&!this.note&&!ct(a))return;this.note??=n.readNote();let c=o&&await n.areReplaced();if(await n.currentVersion()!==
-    s||!c&&this.awaitsSyncedFiles(i))throw new Error("the server is rewriting its files");c&&await(this.note&&Jm(this.note,i)?n.release():this.keepHeld()),o&&await n.
-    hold(!1,s);let l=Qm(a,d,i,this.note);this.note=l.stream&&l.stream.id===this.discardedId?{...l,isExpendable:!0}:l;let u=p=>JSON.stringify(p,(f,m)=>f==="offset"?0:
-    m);u(this.note)!==u(n.readNote())&&await n.writeNote(this.note)}awaitsSyncedFiles(e){let{held:n,note:r,props:s}=this;return(e.rewriting||s.snapshots)&&!!r&&Zm(r,
+    s||!c&&this.awaitsSyncedFiles(i))throw new Error("the server is rewriting its files");c&&await(this.note&&Qm(this.note,i)?n.release():this.keepHeld()),o&&await n.
+    hold(!1,s);let l=zm(a,d,i,this.note);this.note=l.stream&&l.stream.id===this.discardedId?{...l,isExpendable:!0}:l;let u=p=>JSON.stringify(p,(f,m)=>f==="offset"?0:
+    m);u(this.note)!==u(n.readNote())&&await n.writeNote(this.note)}awaitsSyncedFiles(e){let{held:n,note:r,props:s}=this;return(e.rewriting||s.snapshots)&&!!r&&Jm(r,
     e)&&n.isAof}async isLastSnapshotOf(e){let n=await ue(this.props.dataDir);if(n?.format!=="snapshot"||!this.props.snapshots||!e||e.expectsSync)return!1;let{replicationId:r,
     offset:s}=(await $e(n,"")).snapshot??{};return ts(e,{replicationId:r,streamOffset:s})}async keepHeld(){let{held:e,note:n,props:r}=this;n&&await Promise.allSettled(
     [e.writeNote(n)]),await e.keep(`uncompared-in-epoch-${r.observed().epochRecord?.term.epoch}`),this.note=void 0,this.copiesDueAt=0}async checkCopies(e){let{dataDir:n}=this.
-    props;this.isCheckingCopies=!0,this.copiesDueAt=1/0,await(async()=>{let s=await nh(n,this.props.log),o=(await v.readdir((0,fi.join)(n,"redis"))).filter(i=>Xn(i,
+    props;this.isCheckingCopies=!0,this.copiesDueAt=1/0,await(async()=>{let s=await th(n,this.props.log),o=(await v.readdir((0,fi.join)(n,"redis"))).filter(i=>Xn(i,
     "uncompared"));for(let i of o)await this.label(i);return s||o.length>0})().catch(()=>!0)&&(this.copiesDueAt=Math.min(this.copiesDueAt,e+YE)),this.isCheckingCopies=
     !1}async label(e){let{dataDir:n,server:r,log:s}=this.props,o=this.props.observed(),i=o.epochRecord,a=i&&ci(o,i.term);if(!a||!R(o))return;let d=await r.info();if(!Tc(
-    o,i,d))return;let c=(0,fi.join)(n,"redis",e),l=Ce(ye((0,fi.join)(c,Io))),u=await $e(Vn(c),"",l?.incarnation),p=l&&u.fault===void 0&&eh(o,a,d,l,u),f=await Wr(n,e,
+    o,i,d))return;let c=(0,fi.join)(n,"redis",e),l=Ce(ye((0,fi.join)(c,Io))),u=await $e(Vn(c),"",l?.incarnation),p=l&&u.fault===void 0&&Zm(o,a,d,l,u),f=await Wr(n,e,
     `${p?"covered":"replaced"}-in-epoch-${a.epoch}`);s(g(p?"files-covered":"files-kept",{folder:f}))}isInherited(e,n,r){let s=this.props.observed().plan.strict&&n.wasMaster?
     0:void 0;return r!==void 0&&mo({term:e,position:n,neededOffset:s},r)}inTurn(e){let n=Promise.resolve(this.holding).then(e),r=Promise.allSettled([n]).then(()=>{this.
     holding===r&&(this.holding=void 0)});return this.holding=r,n}};function Cc({loading:t,isOnDisk:e}){return!t&&e===!0}function Lc({message:t}){throw new Error(`th\
-    e server waits, because its data files cannot be kept before a sync: ${t}`)}var sh=require("node:crypto"),hi=require("node:fs"),gi=require("node:path"),Si=require("node:zlib");var ss=512,Qn=8,yi=class{path;file;constructor(e){this.path=(0,gi.join)(e,"epoch")}read(){try{let e=v.readFileSync(this.path),n=e.subarray(Qn,ss);return rh(n).equals(
+    e server waits, because its data files cannot be kept before a sync: ${t}`)}var rh=require("node:crypto"),hi=require("node:fs"),gi=require("node:path"),Si=require("node:zlib");var ss=512,Qn=8,yi=class{path;file;constructor(e){this.path=(0,gi.join)(e,"epoch")}read(){try{let e=v.readFileSync(this.path),n=e.subarray(Qn,ss);return nh(n).equals(
     e.subarray(0,Qn))?JSON.parse((0,Si.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
     `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async prepare(){return this.file??=await this.open(),this.file}async write(e){let n=a=>(0,Si.deflateRawSync)(
     JSON.stringify(a),{memLevel:4,windowBits:10}),r=n(e);r.length>ss-Qn&&(r=n({...e,term:{...e.term,ancestry:void 0}}));let s=Buffer.alloc(ss);if(r.copy(s,Qn)<r.length)
-    throw new Error("the record exceeds one sector");rh(s.subarray(Qn)).copy(s);let o=await this.prepare(),{bytesWritten:i}=await o.write(s,0,ss,0);if(i<ss)throw new Error(
+    throw new Error("the record exceeds one sector");nh(s.subarray(Qn)).copy(s);let o=await this.prepare(),{bytesWritten:i}=await o.write(s,0,ss,0);if(i<ss)throw new Error(
     `only ${i} bytes of ${this.path} were written`)}async open(){let e=await v.open(this.path,hi.constants.O_WRONLY|hi.constants.O_CREAT|hi.constants.O_DSYNC,432);try{
-    return await ge((0,gi.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function rh(t){return(0,sh.createHash)("sha256").update(t).digest().subarray(0,
+    return await ge((0,gi.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function nh(t){return(0,rh.createHash)("sha256").update(t).digest().subarray(0,
     Qn)}var vi=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=cn(this.dataDir);e==="outdated"&&!n&&v.existsSync(r)&&await Oe(r,!1);let s=n&&
-    e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Fe(this.dataDir,e);s?await J(o,await to(this.dataDir)):await Oe(o,n),this.cached.set(e,n)}};function oh(t,e){let n=R(t);if(!n)return;if(Je(t))return!1;if(e)return!0;if(n.loading)return!1;let r=n.streamOffset!==void 0;return M(t)?r&&!n.syncing:r||(n.keys??
-    0)>0}var ih="replica-serve-stale-data",ah=`${ih} no`,wi=class{constructor(e,n){this.context=e;this.isElected=n}context;isElected;sent;tick(){let{observed:e,transport:n}=this.
-    context,{server:r}=e,s=oh(e,this.isElected()),o=n.localServer,i=this.sent?.run===r.run&&this.sent?.mayServe===s;return s===void 0||i||!o||(this.sent={run:r.run,
-    mayServe:s},o.ask(["CONFIG","SET",ih,s?"yes":"no"],({kind:a})=>{a!=="reply"&&(this.sent=void 0)})),1/0}};var hh=require("node:path");var Be=require("node:fs"),ph=require("node:net"),Jn=require("node:path"),fh=require("node:tls");var dh=require("node:fs"),ch=require("node:net"),lh=require("node:path");function kt(t){return t.replace(/\.$/,"")}function uh(t){try{let[e=[],n=[]]=(0,dh.readFileSync)(
+    e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Fe(this.dataDir,e);s?await J(o,await to(this.dataDir)):await Oe(o,n),this.cached.set(e,n)}};function sh(t,e){let n=R(t);if(!n)return;if(Je(t))return!1;if(e)return!0;if(n.loading)return!1;let r=n.streamOffset!==void 0;return M(t)?r&&!n.syncing:r||(n.keys??
+    0)>0}var oh="replica-serve-stale-data",ih=`${oh} no`,wi=class{constructor(e,n){this.context=e;this.isElected=n}context;isElected;sent;tick(){let{observed:e,transport:n}=this.
+    context,{server:r}=e,s=sh(e,this.isElected()),o=n.localServer,i=this.sent?.run===r.run&&this.sent?.mayServe===s;return s===void 0||i||!o||(this.sent={run:r.run,
+    mayServe:s},o.ask(["CONFIG","SET",oh,s?"yes":"no"],({kind:a})=>{a!=="reply"&&(this.sent=void 0)})),1/0}};var mh=require("node:path");var Be=require("node:fs"),uh=require("node:net"),Jn=require("node:path"),ph=require("node:tls");var ah=require("node:fs"),dh=require("node:net"),ch=require("node:path");function kt(t){return t.replace(/\.$/,"")}function lh(t){try{let[e=[],n=[]]=(0,ah.readFileSync)(
     Dc(t),"utf8").split(`
-    `).map(s=>s.split(" ").filter(o=>(0,ch.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function Dc({runDir:t}){return(0,lh.join)(t,"located")}function bi(t,e){let n=(r,s)=>r.map((o,i)=>[kt(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
+    `).map(s=>s.split(" ").filter(o=>(0,dh.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
+    function Dc({runDir:t}){return(0,ch.join)(t,"located")}function bi(t,e){let n=(r,s)=>r.map((o,i)=>[kt(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
     sentinels,e.sentinels)])}var KE=/^tls\.([0-9a-f]{16})$/,Ri=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
     return this.certificate}get secureContext(){return this.context}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.
     id),clients:e,transition:n}}activate(e){let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){
-    return(r,s)=>{let o=r===this.settings.local?e:r,i=(0,ph.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},
-    ...a&&{rejectUnauthorized:!1}};return{host:n.get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,fh.createSecureContext)({cert:n,key:r,ca:s,minVersion:"\
+    return(r,s)=>{let o=r===this.settings.local?e:r,i=(0,uh.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},
+    ...a&&{rejectUnauthorized:!1}};return{host:n.get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,ph.createSecureContext)({cert:n,key:r,ca:s,minVersion:"\
     TLSv1.2"}),i=this.folder(e),a=`${i}.new`;(0,Be.rmSync)(a,{recursive:!0,force:!0}),(0,Be.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))
     (0,Be.writeFileSync)((0,Jn.join)(a,ne[d]),c,{mode:384});try{(0,Be.renameSync)(a,i)}catch(d){if((0,Be.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].
     includes(d.code??""))throw d}return Y((0,Jn.join)(this.settings.runDir,Gu),(0,Jn.basename)(i)),o}removeAllExcept(...e){for(let n of(0,Be.readdirSync)(this.settings.
     runDir)){let[,r]=KE.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,Be.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Jn.join)(this.settings.runDir,
-    `tls.${e}`)}};function Fc(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function mh(t,e){return Ze(t)?{servers:t.servers.map(kt),sentinels:t.sentinels.map(kt)}:
+    `tls.${e}`)}};function Fc(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function fh(t,e){return Ze(t)?{servers:t.servers.map(kt),sentinels:t.sentinels.map(kt)}:
     e}function Zn(t,{clients:e}){return{host:os(t),asClient:e!=="none",now:Date.now()}}function os({hasServer:t,servers:e,sentinels:n,ordinal:r}){return kt((t?e:n)[r])}
     function Ze({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var XE=1e3,Ei=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
-    retryAt)return this.retryAt;let r=(0,hh.join)(this.context.settings.runDir,Cu);try{return Y(r,n),this.written=n,1/0}catch(s){return this.context.log(W(`volume: \
+    retryAt)return this.retryAt;let r=(0,mh.join)(this.context.settings.runDir,Cu);try{return Y(r,n),this.written=n,1/0}catch(s){return this.context.log(W(`volume: \
     cannot write ${r}: ${s.message}`)),this.retryAt=e+XE,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s,memberNames:o}=this.context;return{
     ...ce("gateway",r.used),tlsDir:Ze(e)?s?.config.dir:void 0,peers:n.servers.filter(i=>i!==n.me),aliases:o.aliases,required:n.minReplicas,timeoutMs:n.downAfter}}};
-    function yh({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==void 0?["-client|capa"]:[]]}var zE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],QE=1e3,JE=1e4,jc=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    function hh({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==void 0?["-client|capa"]:[]]}var zE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],QE=1e3,JE=1e4,jc=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
     let{setup:s=[]}=e;this.link=new Ae({...e,setup:[...s,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?QE:JE,r=nt(this.attemptAt,n);
-    return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),nt(e,n))}};function gh(t,e){let{settings:n,
-    plan:r}=t,s=br(t,r.hasSentinel?n.local:r.nearest);return new jc(s,zE,e)}var vh=require("node:fs"),wh=require("node:http");var Sh=1e3,ZE=1e3,eA="/-/reload";function bh({exporter:t},e){t&&!(0,vh.existsSync)(t.passwordsFile)&&Rh(t.passwordsFile,"{}",e)}var Ai=class{constructor(e,n,r){
+    return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),nt(e,n))}};function yh(t,e){let{settings:n,
+    plan:r}=t,s=br(t,r.hasSentinel?n.local:r.nearest);return new jc(s,zE,e)}var Sh=require("node:fs"),vh=require("node:http");var gh=1e3,ZE=1e3,eA="/-/reload";function wh({exporter:t},e){t&&!(0,Sh.existsSync)(t.passwordsFile)&&bh(t.passwordsFile,"{}",e)}var Ai=class{constructor(e,n,r){
     this.settings=e;this.passwords=n;this.log=r}settings;passwords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){let{exporter:n}=this.settings;if(!n)
-    return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Sh&&(this.triedAt=e,s&&Rh(n.passwordsFile,r,this.log)&&(this.
-    written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Sh:1/0}fileContent(){let{local:e,serverPort:n,sentinelPort:r}=this.
+    return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=gh&&(this.triedAt=e,s&&bh(n.passwordsFile,r,this.log)&&(this.
+    written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+gh:1/0}fileContent(){let{local:e,serverPort:n,sentinelPort:r}=this.
     settings,s=Ze(this.settings)?"rediss":"redis",{user:o,password:i}=ce("exporter",this.passwords.used),a=[n,r].map(d=>[`${s}://${o}@${e}:${d}`,i]);return JSON.stringify(
     Object.fromEntries(a))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:eA,timeout:ZE,
-    agent:!1},s=await vn((0,wh.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function Rh(t,e,n){
+    agent:!1},s=await vn((0,vh.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function bh(t,e,n){
     try{return Y(t,e),!0}catch{return n(W(`volume: ${t} cannot be written, so the exporter keeps using the previous passwords`)),!1}}function Mi({plan:t,memberNames:e},{id:n,host:r}){return t.sentinelIds.includes(n)||t.sentinels.includes(e.canonical(r))}function xi({plan:t,settings:e,memberNames:n},{
-    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var Ah=1e4,is=1e3,tA=2,nA=10,rA=5,sA=5e3;function Wc(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Mh(t,e,n){let{secret:r,
+    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var Eh=1e4,is=1e3,tA=2,nA=10,rA=5,sA=5e3;function Wc(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Ah(t,e,n){let{secret:r,
     used:s,accepted:o}=t;if(r.value===void 0)return oA(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
-    r.value!==o?Oh(i,s,r.value,"a new password"):r.value===o?iA(t,i,o,n):aA(t,i,n)}function oA(t,e){if(t.ignored===e)return kh(t,"the Secret cannot be used");let n=[
+    r.value!==o?xh(i,s,r.value,"a new password"):r.value===o?iA(t,i,o,n):aA(t,i,n)}function oA(t,e){if(t.ignored===e)return Oh(t,"the Secret cannot be used");let n=[
     g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function iA(t,e,n,r){
-    let{orders:s,log:o,memory:i}=xh(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
+    let{orders:s,log:o,memory:i}=Mh(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
     return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
-    return Eh(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
-    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+Ah)return{memory:f,
+    return Rh(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
+    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+Eh)return{memory:f,
     orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=tA*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
-    n"}:Eh(t,f,n,o,"all members accept the new password")}function aA(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:xh(t,e,"us\
-    e");return o.memory.settled||!t.parts.includes("sentinel")?r?kh(o.memory,"the Secret was changed back"):{...o,...$c(t)}:dA(t,o,n)}function dA(t,e,n){let r=[...e.
+    n"}:Rh(t,f,n,o,"all members accept the new password")}function aA(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:Mh(t,e,"us\
+    e");return o.memory.settled||!t.parts.includes("sentinel")?r?Oh(o.memory,"the Secret was changed back"):{...o,...$c(t)}:dA(t,o,n)}function dA(t,e,n){let r=[...e.
     orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%nA===
     rA)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...$c(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
     length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=sA;(u||
-    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*is>a+Ah,S=c.length>0?
+    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*is>a+Eh,S=c.length>0?
     {why:`refused by ${c.join(" ")}`,isStable:!1}:$c(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...S}}
-    function $c({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function xh(t,e,n){
+    function $c({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function Mh(t,e,n){
     let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
     o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?g("password-changed",{acceptedBy:i}):g("password-used",{by:i})),{orders:r,
-    log:s,memory:{...o,isLogged:!0}}}function Eh(t,e,n,r,s){return{...Oh(e,n,t.used,s),log:r}}function Oh({surveyedAt:t},e,n,r){return{memory:{...Wc(),surveyedAt:t},
-    orders:[{do:"activate",used:e,accepted:n}],why:r}}function kh(t,e){return{memory:t,orders:[],why:e}}var cA=3e3,lA=4,Oi=class{constructor(e,n=Mh){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Wc();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
+    log:s,memory:{...o,isLogged:!0}}}function Rh(t,e,n,r,s){return{...xh(e,n,t.used,s),log:r}}function xh({surveyedAt:t},e,n,r){return{memory:{...Wc(),surveyedAt:t},
+    orders:[{do:"activate",used:e,accepted:n}],why:r}}function Oh(t,e){return{memory:t,orders:[],why:e}}var cA=3e3,lA=4,Oi=class{constructor(e,n=Ah){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Wc();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
     NEGATIVE_INFINITY;generation=0;tick(e){return e>=this.due&&(this.checkedAt=e,this.run(!0)),this.due}get due(){return nt(this.checkedAt,this.status.state==="stab\
     le"?cA:is)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<lA;u++){let{used:p,accepted:f}=n.active,
     m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,survey:s},{memory:y,orders:S,log:w=[],why:A,isStable:b}=this.decide(m,this.
@@ -931,19 +925,19 @@ data:
     context,e);for(let s of this.pending[e]){let o=n.userPasswordCommand(s);r?.request(o).then(({kind:i})=>{i==="reply"&&o.join()===n.userPasswordCommand(s).join()&&
     this.pending[e].delete(s)})}}};var Ti=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){return this.memoryLimit>1073741824&&this.
     isMaster()?this.timer??=setInterval(()=>this.check(),50).unref():(clearInterval(this.timer),this.timer=void 0),1/0}check(){let e=this.redis.runningToken;try{e!==
-    void 0&&this.redis.order("check",e)}catch{}}};var uA=2e3,Ph=2e3,_i=class{constructor(e,n,r){this.context=e;this.volume=n;this.enqueue=r}context;volume;enqueue;checks=new Q(uA);tick(e){let n=R(this.context.observed)?.
+    void 0&&this.redis.order("check",e)}catch{}}};var uA=2e3,kh=2e3,_i=class{constructor(e,n,r){this.context=e;this.volume=n;this.enqueue=r}context;volume;enqueue;checks=new Q(uA);tick(e){let n=R(this.context.observed)?.
     loading===!1;return this.checks.startIfDue(e)&&n&&this.volume.isConverting&&this.advance(),this.checks.due}async advance(){let{context:e,volume:n}=this,r=e.transport.
-    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Ph)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],Ph)}};var pA=6e4,fA=5e3,mA=500,Ni=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
+    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],kh)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],kh)}};var pA=6e4,fA=5e3,mA=500,Ni=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
     this.dueAt&&(this.dueAt=nt(e,this.aheadMs===void 0?fA:pA),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
     e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=hA(r,s);let o=Math.abs(this.aheadMs??0)>=Zr;o!==this.isSkewed&&n(o?g("clock-skewed",{
     aheadMs:Math.round(this.aheadMs??0)}):g("clock-in-sync")),this.isSkewed=o}async query(e){let n=Date.now(),r=await this.servers.link(e)?.replyTo(["INFO","server"]),
     s=Date.now(),o=Number(X(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=mA&&Number.isFinite(o)?o-(n+s)/2:void 0}};function hA(t,e){let n=e.
     filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(
-    t-o)?t-s:t-o}var Ih=require("node:path");var yA=6e4,gA=65536,Ci=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new Q(yA);get bytes(){return this.
-    status?.limit??this.planned}tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=N((0,Ih.join)(
+    t-o)?t-s:t-o}var Ph=require("node:path");var yA=6e4,gA=65536,Ci=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new Q(yA);get bytes(){return this.
+    status?.limit??this.planned}tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=N((0,Ph.join)(
     e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=this.status?.isLowered,a=o<=s-gA;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,
     this.status?.isLowered&&!i&&n(g("memory-limit-lowered",{limitBytes:o,plannedBytes:s}));let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",
-    d)}catch{}}};var Th=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function _h(t){let e=o=>se(t,o,0),n=(o,i)=>se(hr(t.
+    d)}catch{}}};var Ih=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Th(t){let e=o=>se(t,o,0),n=(o,i)=>se(hr(t.
     get(o)??""),i,0),r=(o,i)=>[...t.keys()].filter(a=>o.test(a)).reduce((a,d)=>a+n(d,i),0),s=t.get("maxmemory_policy")??"";return{usedMemory:e("used_memory")-e("mem\
     _not_counted_for_evict"),residentMemory:e("used_memory_rss"),maxmemory:e("maxmemory"),maxmemoryPolicy:s,canEvict:s.startsWith("allkeys")||s.startsWith("volatile")&&
     r(/^db\d+$/,"expires")>0,keys:r(/^db\d+$/,"keys"),clients:e("connected_clients")+e("connected_slaves"),maxClients:e("maxclients"),hasAofWriteFailed:t.get("aof_l\
@@ -951,25 +945,25 @@ data:
     "total_commands_processed"),commandSeconds:r(/^cmdstat_/,"usec")/1e6,cpuSeconds:e("used_cpu_sys_main_thread")+e("used_cpu_user_main_thread"),hits:e("keyspace_hi\
     ts"),misses:e("keyspace_misses"),evictedKeys:e("evicted_keys"),errors:e("total_error_replies"),oomErrors:n("errorstat_OOM","count"),refusedSubscriptions:n("cmds\
     tat_subscribe","rejected_calls"),"maxmemory-clients":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e(
-    "rejected_connections")}}}var Wh=require("node:path");var qc=require("node:path");var SA=.75,vA=.5,wA=.1,bA=.01,Nh=16*2**20;function Bc({limit:t,configured:e}){return Math.max(SA*t,oi(e))}function Ch(t,e,n){let{limit:r,configured:s,current:o,
+    "rejected_connections")}}}var $h=require("node:path");var qc=require("node:path");var SA=.75,vA=.5,wA=.1,bA=.01,_h=16*2**20;function Bc({limit:t,configured:e}){return Math.max(SA*t,oi(e))}function Nh(t,e,n){let{limit:r,configured:s,current:o,
     isCache:i}=n;if(!i)return s;let a=[t,...e],d=Bc(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=vA*(r-d)*Math.max(0,1-t.used/s),l=a.map(({used:f,dataset:m,
-    occupied:y})=>Math.max(f+d+c-y,f-m+wA*s)),u=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-Nh))),p=Math.min(bA*s,Nh/2);return u<s&&Math.abs(u-o)<p?o:u}var Fh="maxmemory-lowered.json",RA=4e5,Hc=100,Vc=1e4,EA=2**18,AA=Vc+2e3,Lh=["INFO","memory","replication"];function jh(t){return JSON.parse(N((0,qc.join)(t,Fh))??
-    "null")??void 0}function $h(t,e){let n=jh(t);return n?.run===e?n?.configured:void 0}var Li=class{constructor(e){this.context=e;this.lowering=jh(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
+    occupied:y})=>Math.max(f+d+c-y,f-m+wA*s)),u=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-_h))),p=Math.min(bA*s,_h/2);return u<s&&Math.abs(u-o)<p?o:u}var Dh="maxmemory-lowered.json",RA=4e5,Hc=100,Vc=1e4,EA=2**18,AA=Vc+2e3,Ch=["INFO","memory","replication"];function Fh(t){return JSON.parse(N((0,qc.join)(t,Dh))??
+    "null")??void 0}function jh(t,e){let n=Fh(t);return n?.run===e?n?.configured:void 0}var Li=class{constructor(e){this.context=e;this.lowering=Fh(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
     return this.lowering?.run===this.run?this.lowering?.configured:void 0}tick(){return!this.isScheduled&&(this.isMaster||this.checkedRun!==this.run)&&this.schedule(
     0),this.checkedRun=this.run,1/0}get run(){return this.context.observed.server.run}get isMaster(){return R(this.context.observed)?.role==="master"}schedule(e){if(this.
     isScheduled=this.isMaster||this.loweredFrom!==void 0,!this.isScheduled)return;let n=()=>this.check().catch(r=>(this.context.log(W(`lowering maxmemory: ${r.message}`)),
     Vc));setTimeout(async()=>this.schedule(await n()),e).unref()}async check(){let{plan:e,settings:n,clock:r,transport:s}=this.context,o=s.localServer,i=await o?.replyTo(
-    Lh);if(!o||typeof i!="string")return Hc;let a=X(i),d=se(a,"maxmemory",0),c=this.loweredFrom??d,l=Dh(a),u=[...this.replicas.values()].filter(({at:b})=>r.now()-b<
-    AA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?Ch(l,u,f):c;await this.
+    Ch);if(!o||typeof i!="string")return Hc;let a=X(i),d=se(a,"maxmemory",0),c=this.loweredFrom??d,l=Lh(a),u=[...this.replicas.values()].filter(({at:b})=>r.now()-b<
+    AA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?Nh(l,u,f):c;await this.
     apply(o,m,c);let y=[{...l,address:e.me},...u];for(let{address:b,resident:E}of y)E>Bc(f)&&s.servers.link(b)?.request(["MEMORY","PURGE"]);let S=m<c,w=se(a,"master\
     _repl_offset",0);(S||Math.abs(w-this.replicasReadAtOffset)>=EA)&&this.readReplicas(w);let A=n.memory-Math.max(...y.map(({resident:b})=>b));return S?Hc:Math.min(
     Vc,Math.max(Hc,A/RA))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=X(String(await r.servers.link(
-    i)?.replyTo(Lh)));a.get("master_link_status")==="up"&&this.replicas.set(i,{...Dh(a),address:i,at:s.now()})};for(let{address:i,online:a}of R(n)?.replicas??[])a&&
-    o(i)}async apply(e,n,r){let{settings:s,log:o}=this.context,i=(0,qc.join)(s.runDir,Fh);if(this.loweredFrom===void 0){if(n===r)return;let d={run:this.run,configured:r};
+    i)?.replyTo(Ch)));a.get("master_link_status")==="up"&&this.replicas.set(i,{...Lh(a),address:i,at:s.now()})};for(let{address:i,online:a}of R(n)?.replicas??[])a&&
+    o(i)}async apply(e,n,r){let{settings:s,log:o}=this.context,i=(0,qc.join)(s.runDir,Dh);if(this.loweredFrom===void 0){if(n===r)return;let d={run:this.run,configured:r};
     Y(i,JSON.stringify(d)),this.lowering=d,o(g("maxmemory-lowered",{maxmemoryBytes:n}))}!await e.runAll([["CONFIG","SET","maxmemory",`${n}`]])||n!==r||(q(i),this.lowering=
-    void 0,o(g("maxmemory-restored",{maxmemoryBytes:n})))}};function Dh(t){let e=s=>se(t,s,0),n=e("used_memory")-e("mem_not_counted_for_evict"),r=e("mem_fragmentati\
+    void 0,o(g("maxmemory-restored",{maxmemoryBytes:n})))}};function Lh(t){let e=s=>se(t,s,0),n=e("used_memory")-e("mem_not_counted_for_evict"),r=e("mem_fragmentati\
     on_bytes")-Math.max(0,e("allocator_rss_bytes"));return{used:n,dataset:e("used_memory_dataset"),resident:e("used_memory_rss"),occupied:n+r}}var MA="server-baseline.json",xA=[/^(activedefrag$|repl-diskless-sync-|tls-.*-file$|shutdown-on-sigterm$|(master|primary)user$)/,/^replica(of|-priority|-announce-ip|-serve-stale-data)$/,
-    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function Uh(t,e,n){let r=await OA(t,n);if(!r)return;let s=kA(r,(0,Wh.join)(e,MA)),o=`${$h(e,n)??
+    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function Wh(t,e,n){let r=await OA(t,n);if(!r)return;let s=kA(r,(0,$h.join)(e,MA)),o=`${jh(e,n)??
     r.settings.maxmemory}`;return{users:r.users.filter(i=>!s.users.includes(i)),settings:Object.entries({...r.settings,maxmemory:o}).map(([i,a])=>({setting:i,found:a,
     expected:s.settings[i]??a})).filter(({found:i,expected:a})=>i!==a)}}async function OA(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),t.replyTo(["CO\
     NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!Hf(o)&&!xA.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
@@ -978,18 +972,18 @@ data:
     e)],o=r>this.rejections&&e.get("role")==="slave",i=[...s].filter(([l,u])=>u>(this.failures.get(l)??0));[this.rejections,this.failures]=[r,s];let a=i.map(([l])=>l).
     filter(l=>!this.found.has(l));if(!o||a.length===0)return[];let d=await n.replyTo(["COMMAND","INFO",...a]),c=a.filter((l,u)=>{let p=d&&K(d)?d[u]:void 0,f=p&&K(p)?
     p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function PA(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
-    return new Map(e.map(([n,r])=>[n.slice(8).toUpperCase(),se(hr(r),"failed_calls",0)]))}var Gc=6e4,Bh=Gc+1e4,Hh=5e3,Di=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.counters,o=s!==void 0&&r.commands<
+    return new Map(e.map(([n,r])=>[n.slice(8).toUpperCase(),se(hr(r),"failed_calls",0)]))}var Gc=6e4,Uh=Gc+1e4,Bh=5e3,Di=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.counters,o=s!==void 0&&r.commands<
     s.commands;for(let i of Object.keys(r))s&&r[i]>(o?0:s[i])&&this.increasedAt.set(i,n);this.latest={at:n,workload:e},this.baselines=o?[]:this.baselines.filter(i=>n-
-    i.at<Bh),n-(this.baselines.at(-1)?.at??-1/0)>=Hh&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.at>Bh)return;let{at:n,workload:r}=this.
-    latest,s=this.baselines.findLast(i=>n-i.at>=Hh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?Im(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
+    i.at<Uh),n-(this.baselines.at(-1)?.at??-1/0)>=Bh&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.at>Uh)return;let{at:n,workload:r}=this.
+    latest,s=this.baselines.findLast(i=>n-i.at>=Bh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?Pm(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
     fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var IA=500,er=1500,TA=["SET",it,"","XX"],Fi=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new Di;refusal;changedUsers=[];runtimeChanges;rejected=new as;run;firstPermissions=new Map;readings=new Q(
     Gc);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
     new as),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
     IA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
-    return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Th],er);if(e?.kind!=="reply")return;let n=X(String(e.reply)),r=_h(
+    return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ih],er);if(e?.kind!=="reply")return;let n=X(String(e.reply)),r=Th(
     n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(n)])}async readRejections(e){
     let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){let{link:e,context:n}=this,
-    {run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Uh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.message}`))}}async readUsers(){
+    {run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Wh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.message}`))}}async readUsers(){
     let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],er);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.reply.map(i=>String(i).replace(
     / \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(Xs))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=o.flatMap(({id:i,name:a})=>{
     let d=r.find(([,l])=>l===a)?.slice(2),c=this.changeOf(a,d,e.hashesOf(i));return c?{name:a,change:c}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(
@@ -1000,42 +994,42 @@ data:
     return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.history.
     status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():{reason:/^[A-Z]+(?= )/.
     exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),[n]=e?.kind==="reply"?ao(Wt(String(
-    e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Vh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
-    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function qh(t,e,n){
+    e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Hh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Vh(t,e,n){
     let{master:r,sentinel:s,isChangingMaster:o}=t,i=_A(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
     d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
     outdatedSince:a,restartReason:l}}}function _A({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-address"]:
-    e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var Gh=require("node:dns/promises"),Pt=require("node:fs"),Yc=require("node:net"),Gt=require("node:path"),Kc=require("node:timers/promises");var NA="hosts",CA=500;async function Yh(t){let{settings:e,resolve:n=Xh,everyMs:r=CA}=t,s=uh(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var qh=require("node:dns/promises"),Pt=require("node:fs"),Yc=require("node:net"),Gt=require("node:path"),Kc=require("node:timers/promises");var NA="hosts",CA=500;async function Gh(t){let{settings:e,resolve:n=Kh,everyMs:r=CA}=t,s=lh(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
     a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,Kc.setTimeout)(r);await Promise.race([Promise.
     all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
-    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return Kh(e,
-    l),l}function Kh(t,{servers:e,sentinels:n}){Y(Dc(t),`${e.join(" ")}
+    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return Yh(e,
+    l),l}function Yh(t,{servers:e,sentinels:n}){Y(Dc(t),`${e.join(" ")}
     ${n.join(" ")}
-    `)}async function Xh(t){return(0,Yc.isIP)(t)!==0?t:(await(0,Gh.lookup)(t)).address}function zh(t,e){let n=[...bi(t,e)].filter(([s])=>(0,Yc.isIP)(s)===0).map(([s,
+    `)}async function Kh(t){return(0,Yc.isIP)(t)!==0?t:(await(0,qh.lookup)(t)).address}function Xh(t,e){let n=[...bi(t,e)].filter(([s])=>(0,Yc.isIP)(s)===0).map(([s,
     o])=>`${o} ${s}`),r=(0,Gt.join)(t.runDir,NA);(0,Pt.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,Pt.rmdirSync)(r),(0,Pt.writeFileSync)(r,`${["127.0.0.1 lo\
     calhost","::1 localhost",...n].join(`
     `)}
-    `,{mode:420})}var LA=5e3,Xc="former-addresses.json",zc="sentinel.outdated";function ji(t){return JSON.parse(N((0,Gt.join)(t,Xc))??"{}")}function Qh(t){return(0,Pt.existsSync)(
-    (0,Gt.join)(t,Xc))}function Jh(t){return(0,Pt.existsSync)((0,Gt.join)(t,zc))}function Zh(t){q((0,Gt.join)(t,zc))}async function ey(t,e){let{settings:n,resolve:r=Xh,
+    `,{mode:420})}var LA=5e3,Xc="former-addresses.json",zc="sentinel.outdated";function ji(t){return JSON.parse(N((0,Gt.join)(t,Xc))??"{}")}function zh(t){return(0,Pt.existsSync)(
+    (0,Gt.join)(t,Xc))}function Qh(t){return(0,Pt.existsSync)((0,Gt.join)(t,zc))}function Jh(t){q((0,Gt.join)(t,zc))}async function Zh(t,e){let{settings:n,resolve:r=Kh,
     everyMs:s=LA}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(ji(n.runDir)),c;for(;;){
-    await(0,Kc.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=Vh({current:a,resolved:l,former:d,now:performance.
+    await(0,Kc.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=Hh({current:a,resolved:l,former:d,now:performance.
     now()},c);if(c=u.pending,!!u.adopt)return DA(n,a,u.adopt),u.adopt}}function DA(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
     entries(ji(r)),...o].filter(([c])=>!Object.values(s).includes(c));Y((0,Gt.join)(r,Xc),JSON.stringify(Object.fromEntries(a))),tn((0,Gt.join)(r,zc),"");let d=c=>c.
-    map(l=>s[l]);Kh(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var FA=1e3,$i=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new Q(FA);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
+    map(l=>s[l]);Yh(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var FA=1e3,$i=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new Q(FA);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
     e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,plan:n,clock:r,log:s,transport:o}=this.
-    context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:l,memory:u}=qh(
+    context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:l,memory:u}=Vh(
     d,this.memory,r.now());this.memory=u,this.hooks.requestRestart(u.restartReason,a);for(let p of l)s(g("address-repair",{order:p,master:c})),p==="reconnect-to-mas\
     ter"?await i?.replyTo(["CLIENT","KILL","TYPE","master"]):this.hooks.reapplyRole()}async observe(){let{plan:e,memberNames:n}=this.context,{canonical:r,isFormer:s}=n,
     o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),d=o(await i())??a?.master,l=(d===void 0?void 0:
     (await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i();return{usage:{replica:u!==void 0&&d!==e.me&&o(u)===d&&d!==void 0?{usesFormerMaster:s(
     u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).includes(e.me)},sentinel:a,isChangingMaster:this.
     hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r,transport:s}=this.context;if(!n.hasSentinel)return;let o=await s.
-    askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||!i)return;let{host:a}=at(o).master;return{master:r.canonical(a),isOutdated:Jh(e.runDir)||r.isFormer(
+    askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||!i)return;let{host:a}=at(o).master;return{master:r.canonical(a),isOutdated:Qh(e.runDir)||r.isFormer(
     a),listsFormerReplica:dt(i).some(d=>r.isFormer(d.host))}}async info(e){let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persis\
-    tence"]);return typeof n=="string"?Gs(n):void 0}};var ty=1e4,jA=5e3;function ny(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=jA?Qc({staleVoteSince:o},
+    tence"]);return typeof n=="string"?Gs(n):void 0}};var ey=1e4,jA=5e3;function ty(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=jA?Qc({staleVoteSince:o},
     "waiting for a stale master_down vote to expire"):{memory:{},orders:[{do:"clear-votes"}],log:[g("sentinel-reconnects",{reason:"stale-votes"})],why:"clearing sta\
     le master_down votes"}:Qc({},"the local Sentinel has no stale master_down vote"):Qc({},"the local Sentinel does not reply, considers the master down, or is in a\
-     failover")}function Qc(t,e){return{memory:t,orders:[],why:e}}var Wi=class{constructor(e,n=ny){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new Q(ty);tick(e){return this.schedule.startIfDue(
+     failover")}function Qc(t,e){return{memory:t,orders:[],why:e}}var Wi=class{constructor(e,n=ty){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new Q(ey);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(e),this.schedule.due}poll(e){let{host:n}=this;n.askEntries(r=>{n.requestRestart(r.hasStalePeer?"stale-peer":void 0,e);let{
     memory:s,orders:o,log:i=[],why:a}=this.decide({now:n.now(),...r},this.memory);this.memory=s,this.why=a;for(let d of i)n.log(d);o.length>0&&n.clearVotes()})}};var $A=1e4,WA="0".repeat(40),Ui=class{constructor(e,n){this.context=e;this.requestRestart=n}context;requestRestart;get sentinelRuns(){return this.context.observed.
     sentinel.state==="running"}now(){return this.context.clock.now()}log(e){this.context.log(e)}async askEntries(e){let{transport:n}=this.context,[r,s]=await Promise.
@@ -1046,22 +1040,22 @@ data:
     transport:s}=this.context;if(e.replicaCount<n.servers.length)return!1;let o=await s.askSentinel("REPLICAS"),a=await s.servers.link(r.canonical(e.master.host))?.
     replyTo(["INFO","replication"]);if(!o||!a)return!1;let d=wd(X(String(a)));return dt(o).filter(c=>c.flags.includes("s_down")&&!xi(this.context,c)).some(({host:c,
     port:l})=>!d.some(u=>u.host===c&&u.port===l))}};function UA(t,e){let n=Me(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!Mi(t,r)&&Number(n.get("last-h\
-    ello-message"))>$A}var dy=require("node:fs"),cy=require("node:path");function ds(t,e){let n=ry(t),r=ry(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function sy(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function ry(t){return t.split("-",1).join().split(".").map(Number)}var BA={"hide-user-data-from-log":{version:"7.4.0"},"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"red\
+    ello-message"))>$A}var ay=require("node:fs"),dy=require("node:path");function ds(t,e){let n=ny(t),r=ny(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function ry(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    function ny(t){return t.split("-",1).join().split(".").map(Number)}var BA={"hide-user-data-from-log":{version:"7.4.0"},"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"red\
     is",version:"8.6.0"},"repl-rdb-channel":{engine:"redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replica\
-    tion-enabled":{engine:"valkey",version:"9.1.1"}},oy={redis:"8.2.2",valkey:"8.1.4"};function HA(t){return BA[t]}function VA(t,e,n){let r=HA(t);return!r||(r.engine??
-    e)===e&&ds(n,r.version)}function iy(t,e,n){let r=t.split(`
+    tion-enabled":{engine:"valkey",version:"9.1.1"}},sy={redis:"8.2.2",valkey:"8.1.4"};function HA(t){return BA[t]}function VA(t,e,n){let r=HA(t);return!r||(r.engine??
+    e)===e&&ds(n,r.version)}function oy(t,e,n){let r=t.split(`
     `),s=o=>[o,o.split(" ",1).join()].every(i=>VA(i,e,n));return r.filter(s).join(`
-    `)}var qA={hexpire:"7.4.0",hexpireat:"7.4.0",hpexpire:"7.4.0",hpexpireat:"7.4.0",hsetex:"8.0.0",hgetex:"8.0.0"};function ay(t,e){return t.replace(/ -(h[a-z]+)(?= |$)/g,
-    (n,r)=>ds(e,qA[r]??e)?n:"")}var GA=5e3,Bi=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,dy.readFileSync)((0,cy.join)(e.settings.configDir,"redis.conf"),"u\
+    `)}var qA={hexpire:"7.4.0",hexpireat:"7.4.0",hpexpire:"7.4.0",hpexpireat:"7.4.0",hsetex:"8.0.0",hgetex:"8.0.0"};function iy(t,e){return t.replace(/ -(h[a-z]+)(?= |$)/g,
+    (n,r)=>ds(e,qA[r]??e)?n:"")}var GA=5e3,Bi=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,ay.readFileSync)((0,dy.join)(e.settings.configDir,"redis.conf"),"u\
     tf8"))}context;isConfigured;settledRun;retryAt=-1/0;tick(e){let{run:n}=this.context.observed.server,r=this.context.transport.localServer;return!this.isConfigured&&
     n!==this.settledRun&&e>=this.retryAt&&r&&(this.retryAt=e+GA,this.enable(r).then(s=>{s&&(this.settledRun=n)})),1/0}async enable(e){let{engine:n}=this.context.settings,
-    r=await e.replyTo(["INFO","server"]),s=X(String(r)).get(`${n}_version`);if(s===void 0)return!1;let o=oy[n];if(!ds(s,o))return this.giveUp(`it can crash versions\
+    r=await e.replyTo(["INFO","server"]),s=X(String(r)).get(`${n}_version`);if(s===void 0)return!1;let o=sy[n];if(!ds(s,o))return this.giveUp(`it can crash versions\
      before ${o}`);let i=await e.request(["CONFIG","SET","activedefrag","yes"]);return i.kind!=="error"||i.message.startsWith("BUSY")?i.kind==="reply":this.giveUp(i.
-    message)}giveUp(e){return this.context.log(g("defragmentation-off",{reason:e})),!0}};var Vi=require("node:fs"),us=require("node:fs/promises"),ls=require("node:path");var ly=5e3,cs=2e3,YA="keep-settings",Hi=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Vi.readFileSync)((0,ls.join)(s.configDir,
+    message)}giveUp(e){return this.context.log(g("defragmentation-off",{reason:e})),!0}};var Vi=require("node:fs"),us=require("node:fs/promises"),ls=require("node:path");var cy=5e3,cs=2e3,YA="keep-settings",Hi=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Vi.readFileSync)((0,ls.join)(s.configDir,
     i),"utf8");r.hasServer&&(this.expectedServer=qf(o("redis.conf"))),r.hasSentinel&&(this.expectedSentinel=Gf(o("sentinel.conf"),s.quorum))}context;host;checks=new Q(
-    ly);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
-    ...r})=>{let s=r.isRestored?Jr*1e3:2*ly;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
+    cy);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
+    ...r})=>{let s=r.isRestored?Jr*1e3:2*cy;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
     n=>this.host.log(W(`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.context.transport.localServer;if(!this.expectedServer||!e)
     return;let n=[...this.expectedServer.keys()].filter(d=>d!=="appendonly"||!this.host.overridesAof()),r=this.host.followerRole(),s=await e.request(["CONFIG","GET",
     ...n,Gn],cs);if(s.kind!=="reply")return;let o=Me(s.reply);r&&r===this.host.followerRole()&&await this.reapplyIfChanged("role",o,Gn,Bo(r.skipsRejected===!0));let i=qr(
@@ -1083,9 +1077,15 @@ data:
     `)}
     `)}return this.host.requestRestart("monitor-removed",a),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],cs))}async handle(e,n){
     let{settings:r,clock:s}=this.context,o=!(0,Vi.existsSync)((0,ls.join)(r.runDir,YA))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
-    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var Zc=require("node:net"),el=require("node:path");var bn=require("node:crypto"),my=require("node:fs"),hy=require("node:net"),qi=require("node:path");var KA="Create the Secret, or add the missing key to it",XA="1.3.6.1.5.5.7.3.1",zA="1.3.6.1.5.5.7.3.2";function tr(t,e){let n={};for(let[i,a]of Object.entries(ne))
-    try{n[i]=(0,my.readFileSync)((0,qi.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,qi.join)(t,a)} cannot be read (${c}). Make it read\
+    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var Zc=require("node:net"),el=require("node:path");var bn=require("node:crypto"),fy=require("node:fs"),my=require("node:net"),qi=require("node:path");var KA="Create the Secret, or add the missing key to it",XA="1.3.6.1.5.5.7.3.1",zA="1.3.6.1.5.5.7.3.2";function tr(t,e){let n={};for(let[i,a]of Object.entries(ne))
+    try{n[i]=(0,fy.readFileSync)((0,qi.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,qi.join)(t,a)} cannot be read (${c}). Make it read\
     able for the pod's group`}:{missing:!0,fault:`${(0,qi.join)(t,a)} is missing. ${KA}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:QA({cert:r,key:s,ca:o},
+    e)}}catch(i){return{fault:i.message}}}function QA(t,{host:e,asClient:n,now:r}){let s=ly(t.cert,ne.cert),o=ly(t.ca,ne.ca),[i]=s;if(!i.checkPrivateKey(JA(t.key)))
+    throw new Error(`${ne.key} does not match the certificate in ${ne.cert}. Use the key that the certificate was issued for`);let a=ZA(s,o);for(let c of a)eM(c,r);
+    tM(i,e),nM(i,n);let d=(0,bn.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
+    parse(c)))}}function ly(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
+    o PEM certificate (-----BEGIN CERTIFICATE-----)`);return n.map((r,s)=>{try{return new bn.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is\
+     damaged`)}})}function JA(t){if(t.includes("ENCRYPTED"))throw new Error(`${ne.key} has a passphrase. Store the key unencrypted`);try{return(0,bn.createPrivateKey)(
 immutable: true
 ---
 apiVersion: v1
@@ -1102,34 +1102,28 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-agent-843f07d7
+  name: quickstart-agent-b3f9dfd4
 data:
   agent.cjs.part2: |
-    e)}}catch(i){return{fault:i.message}}}function QA(t,{host:e,asClient:n,now:r}){let s=uy(t.cert,ne.cert),o=uy(t.ca,ne.ca),[i]=s;if(!i.checkPrivateKey(JA(t.key)))
-    throw new Error(`${ne.key} does not match the certificate in ${ne.cert}. Use the key that the certificate was issued for`);let a=ZA(s,o);for(let c of a)eM(c,r);
-    tM(i,e),nM(i,n);let d=(0,bn.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
-    parse(c)))}}function uy(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
-    o PEM certificate (-----BEGIN CERTIFICATE-----)`);return n.map((r,s)=>{try{return new bn.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is\
-     damaged`)}})}function JA(t){if(t.includes("ENCRYPTED"))throw new Error(`${ne.key} has a passphrase. Store the key unencrypted`);try{return(0,bn.createPrivateKey)(
-    t)}catch{throw new Error(`${ne.key} contains no PEM private key`)}}function ZA(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>py(d,o));
-    if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&py(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
-    `no CA in ${ne.ca} has signed the certificate in ${ne.cert}, whose issuer is ${Sy(r)}. Add the root CA to ${ne.ca}, and append any intermediate CAs to the certi\
-    ficate`)}function py(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function eM({validFrom:t,validTo:e,subject:n},r){let s=`the certifi\
-    cate ${Sy(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${fy(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${fy(t)}. W\
-    ait, or correct the node's clock`)}function yy({cert:t},e){return gy(new bn.X509Certificate(t),e)}function gy(t,e){return((0,hy.isIP)(e)===0?t.checkHost(e):t.checkIP(
-    e))!==void 0}function tM(t,e){if(gy(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
+    t)}catch{throw new Error(`${ne.key} contains no PEM private key`)}}function ZA(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>uy(d,o));
+    if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&uy(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
+    `no CA in ${ne.ca} has signed the certificate in ${ne.cert}, whose issuer is ${gy(r)}. Add the root CA to ${ne.ca}, and append any intermediate CAs to the certi\
+    ficate`)}function uy(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function eM({validFrom:t,validTo:e,subject:n},r){let s=`the certifi\
+    cate ${gy(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${py(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${py(t)}. W\
+    ait, or correct the node's clock`)}function hy({cert:t},e){return yy(new bn.X509Certificate(t),e)}function yy(t,e){return((0,my.isIP)(e)===0?t.checkHost(e):t.checkIP(
+    e))!==void 0}function tM(t,e){if(yy(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
     not include this pod's host name ${e}. Its names are ${r}`)}function nM({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(XA))throw new Error("the \
     certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(zA))throw new Error("the certificate is not valid for a cli\
     ent. Issue it with extendedKeyUsage clientAuth as well, or remove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}
-    function fy(t){return new Date(t).toISOString().replace(".000Z","Z")}function Sy(t){return`'${(t??"").split(`
-    `).join(", ")}'`}function vy(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var Gi=1,Jc="in use";function wy(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
-    function Yi(t){return vy(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),Gi)}var by=5e3;function Ry(){return{polledAt:Number.NEGATIVE_INFINITY}}function Ey(t,e){let{current:n,polledAt:r,server:s,sentinel:o,announcesAddresses:i}=t;if(e.settled===
+    function py(t){return new Date(t).toISOString().replace(".000Z","Z")}function gy(t){return`'${(t??"").split(`
+    `).join(", ")}'`}function Sy(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var Gi=1,Jc="in use";function vy(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
+    function Yi(t){return Sy(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),Gi)}var wy=5e3;function by(){return{polledAt:Number.NEGATIVE_INFINITY}}function Ry(t,e){let{current:n,polledAt:r,server:s,sentinel:o,announcesAddresses:i}=t;if(e.settled===
     n&&!i)return{memory:e,orders:[],why:Jc};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let a=!t.hasServer||
     s===n,d=[{do:"poll"}];if(!a&&s!==void 0&&d.unshift({do:"load"}),t.sentinelRuns&&(o!==n||i)){if(o===void 0)return{memory:{polledAt:r},orders:d,why:"it is not kno\
     wn yet which certificate the local Sentinel uses"};let c=t.isSentinelUntrusted?"untrusted-certificate":"new-certificate";return{memory:{polledAt:r,restartReason:o===
     n?"announces-ip-addresses":c},orders:d,why:"the local Sentinel restarts when it is its turn, and all other Sentinels are healthy"}}return a?{memory:{settled:n,polledAt:r},
-    orders:[],log:[g("certificate-in-use",{id:n})],why:Jc}:{memory:{polledAt:r},orders:d,why:"the server is loading the certificate"}}var Ki=class{constructor(e,n=Ey){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=Ry();schedule=new Q(by);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;inUse={};tick(e){
+    orders:[],log:[g("certificate-in-use",{id:n})],why:Jc}:{memory:{polledAt:r},orders:d,why:"the server is loading the certificate"}}var Ki=class{constructor(e,n=Ry){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=by();schedule=new Q(wy);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;inUse={};tick(e){
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,inUse:s}=this,{hasServer:o,hasSentinel:i}=n.plan,
     a=i&&n.sentinelRuns,d=a&&n.announcesAddresses,c={...s,current:e,polledAt:r,hasServer:o,sentinelRuns:a,announcesAddresses:d},{memory:l,orders:u,log:p=[],why:f}=this.
     decide(c,this.memory);this.memory=l,this.why=f,n.requestRestart(l.restartReason,l.polledAt);for(let m of p)n.log(m);for(let m of u)m.do==="load"?n.loadCertificate():
@@ -1150,43 +1144,43 @@ data:
     n)?.[0]??"");Promise.all([this.askServer(),this.isOwnAccepted()]).then(([s,o])=>e({server:s,sentinel:r,isSentinelUntrusted:!o}))}async askServer(){let{plan:e,transport:n}=this.
     context,r=e.hasServer?n.servers.link(e.me):void 0;return Fc(String(await r?.replyTo(["CONFIG","GET","tls-cert-file"])))}async isOwnAccepted(){let{plan:e,settings:n,
     endpointOf:r}=this.context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await Ye(s,["PING"],vr,Ke)).kind!=="untrusted"}readStamp(){let e=this.
-    context.settings.tls?.dir??"";return Object.values(ne).map(n=>mr((0,el.join)(e,n))).join(" ")}};var sM=1e3,Ay=1e4,oM=2e3,iM=6e5,My=500;function xy(t,e){let{now:n,plan:r}=t,s=R(t);if(s?.role!=="master"||r.minReplicas===0)return h(aM,"this server is not a ma\
+    context.settings.tls?.dir??"";return Object.values(ne).map(n=>mr((0,el.join)(e,n))).join(" ")}};var sM=1e3,Ey=1e4,oM=2e3,iM=6e5,Ay=500;function My(t,e){let{now:n,plan:r}=t,s=R(t);if(s?.role!=="master"||r.minReplicas===0)return h(aM,"this server is not a ma\
     ster, or minReplicasToWrite is 0");let o=r.downAfter+sM;if(s.replicas.filter(({online:f,lagMs:m})=>f&&m<o).length>=r.minReplicas)return h(tl(e,!0),"enough repli\
-    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:My};if(r.sentinels.filter(f=>!Z(t.sentinels.get(f),n)).
+    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:Ay};if(r.sentinels.filter(f=>!Z(t.sentinels.get(f),n)).
     length>=O(r.sentinels.length))return h(tl(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
-    c>=iM;if(!u&&n-c>=Ay)return h(tl(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-l>=oM;return{memory:{hadReplicas:!0,sentAt:u?
+    c>=iM;if(!u&&n-c>=Ey)return h(tl(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-l>=oM;return{memory:{hadReplicas:!0,sentAt:u?
     n:c,droppedAt:p?n:l,isSentinelStopped:!0},orders:p?[{do:"drop-clients"}]:[],needs:a,why:"isolated: redirecting clients to the other side of the partition",log:u?
-    [g("clients-redirected",{seconds:Ay/1e3,reason:"master-isolated"})]:void 0,again:My}}var aM={};function tl(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
-    hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var dM=2e3,Oy=150;function Qi({realNow:t,wallClockOffset:e=0}){return $n(t+e)}function ky(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=O(r.sentinels.
+    [g("clients-redirected",{seconds:Ey/1e3,reason:"master-isolated"})]:void 0,again:Ay}}var aM={};function tl(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
+    hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var dM=2e3,xy=150;function Qi({realNow:t,wallClockOffset:e=0}){return $n(t+e)}function Oy(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=O(r.sentinels.
     length),c=L(t,i),l=b=>({...h(b,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Ds(t,i))return h({...e,outcome:"failed"},"a Sentinel is\
      performing the failover");if(s-i>=dM)return h({...e,outcome:"failed"},kn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=Qi(t))return h({...e,outcome:"failed"},"a\
-     Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let b=u.every(_=>_.askedAt>=i||Z(_,s,Oy));if(c.
+     Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let b=u.every(_=>_.askedAt>=i||Z(_,s,xy));if(c.
     answered<d||!(r.strict||b))return l(e);let E={epoch:Math.max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(E),orders:[{do:"ask-votes",epoch:E.epoch,number:E.
     number}]}}let p=b=>b.vote?.order===a&&(r.strict||I(b,i)),f=u.filter(p).flatMap(({vote:b})=>b??[]),m=f.filter(({leader:b,epoch:E})=>b===o&&E===e.epoch).length;if(m>=
-    d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=u.filter(b=>!p(b)&&b.contact==="answered"&&!Z(b,s,Oy));if(f.length<d||m+y.length>=d)return l(
+    d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=u.filter(b=>!p(b)&&b.contact==="answered"&&!Z(b,s,xy));if(f.length<d||m+y.length>=d)return l(
     e);let S=Math.max(e.epoch,...f.map(b=>b.epoch))+1,w=f.filter(b=>b.epoch>=e.epoch&&b.leader!==o),A=w.some(({leader:b})=>w.filter(E=>E.leader===b).length>=d&&b!==
-    "*"&&!(r.strict&&r.sentinelIds.includes(b)));return h({epoch:S,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var cM=16e3,lM=1e3,Ji={own:250,servers:250},nr=h(void 0,"the master makes progress, or this pod cannot judge that");function Py(t,e,n){let{plan:r}=t,s=R(t);if(!n||
+    "*"&&!(r.strict&&r.sentinelIds.includes(b)));return h({epoch:S,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var cM=16e3,lM=1e3,Ji={own:250,servers:250},nr=h(void 0,"the master makes progress, or this pod cannot judge that");function ky(t,e,n){let{plan:r}=t,s=R(t);if(!n||
     (s?s.role!=="replica"||s.loading:n.server!=="stopped"))return nr;let{epoch:o,master:i,isWritable:a}=pM(t,n);if(!a||i===void 0||i===r.ordinal||n.ballot.epoch>o)return nr;
     let d=e?.epoch===o?e:void 0,c=!s||!Zt(s);return!(c&&!fM(t,s,i))&&!mM(t,n,i,d)?!c&&j(t,i)?nr:{...nr,needs:{servers:c?500:1e3}}:hM(t,n,i)?nr:uM(t,d,o,i)}function uM(t,e,n,r){
-    let{now:s}=t,o=R(t),i=D(t,r),a=Iy(t),d=e&&{...e,waitedMs:e.waitedMs+yM(t,e.countedAt)};if(d&&gM(t,d,a))return{...nr,needs:Ji};let c=d??{epoch:n,since:s,waitedMs:0,
+    let{now:s}=t,o=R(t),i=D(t,r),a=Py(t),d=e&&{...e,waitedMs:e.waitedMs+yM(t,e.countedAt)};if(d&&gM(t,d,a))return{...nr,needs:Ji};let c=d??{epoch:n,since:s,waitedMs:0,
     countedAt:s,fromOffset:a},l=Math.max(c.since,s-lM),u=o?.linkUp?P(t.servers.get(i??""),l):void 0,p={...c,countedAt:s,masterOffset:c.masterOffset??u?.offset};return p.
-    suspectsMaster||p.waitedMs<Ty(t,p,a)?h(p,"the replica waits for the master's writes",Ji):{...h({...p,suspectsMaster:!0},"the master makes no progress",Ji),log:[
+    suspectsMaster||p.waitedMs<Iy(t,p,a)?h(p,"the replica waits for the master's writes",Ji):{...h({...p,suspectsMaster:!0},"the master makes no progress",Ji),log:[
     g("master-suspected",{master:i,epoch:n,receivedBytes:Math.max(0,a-p.fromOffset)})]}}function pM(t,e){return e.server!=="stopped"||e.term.epoch===e.ballot.epoch?
     e.term:(T(t).find(({term:n})=>n.epoch===e.ballot.epoch)??e).term}function fM(t,e,n){let r=t.servers.get(D(t,n)??"");if(!r)return!0;let s=t.now-F;if(Z(r,t.now)||
     r.askedAt<s||r.contact==="refused")return!1;let o=P(r,s);if(!o)return!0;let i=o.replicas.some(({address:a})=>a===t.plan.me);return e&&!e.linkUp&&!i&&!j(t,n)?!1:
     o.role==="master"&&!(e?.linkUp&&o.offset>(e.receivedOffset??e.offset))}function mM(t,e,n,r){let{plan:s,now:o}=t;if(!(s.flowControl||s.holdsReplies)||!R(t)?.linkUp)
-    return!1;let i=j(t,n),a=t.servers.get(D(t,n)??"");return r&&a&&!De(a)&&Iy(t)<(r.masterOffset??1/0)?!0:i?!!(e.replication?.delaysReplies||e.replication?.lagging.
-    includes(e.ordinal)):Z(a,o)}function Iy(t){let e=R(t);return e?.receivedOffset??e?.offset??0}function hM(t,e,n){let r=[e,...T(t)].map(({ordinal:i})=>i);if(!Re(r,
+    return!1;let i=j(t,n),a=t.servers.get(D(t,n)??"");return r&&a&&!De(a)&&Py(t)<(r.masterOffset??1/0)?!0:i?!!(e.replication?.delaysReplies||e.replication?.lagging.
+    includes(e.ordinal)):Z(a,o)}function Py(t){let e=R(t);return e?.receivedOffset??e?.offset??0}function hM(t,e,n){let r=[e,...T(t)].map(({ordinal:i})=>i);if(!Re(r,
     t.plan.servers.length))return!0;let{server:s,isStopping:o}=j(t,n)??{};return o&&s==="running"&&!t.plan.holdsReplies?!0:s==="busy"||s==="unresponsive"&&Kn(t,e)}function yM(t,e){
     let{now:n,server:r,busySince:s}=t,o=C(t);if(r.state!=="running"||!o)return n-e;if(s!==void 0)return 0;let i=(d,c)=>Math.max(0,c-Math.max(d+Ji.own,e)),a=i(o.askedAt,
     o.answeredAt??e)+i(o.pendingSince??n,n);return Math.max(0,n-e-a)}function gM(t,e,n){let{waitedMs:r,fromOffset:s,masterOffset:o=1/0}=e;if(n>=o&&r<=t.plan.maxLag)
-    return!0;let i=Math.max(r,Ty(t,e,n));return n-s>=cM*i/1e3}function Ty({plan:t},{fromOffset:e},n){return t.holdsReplies||n<=e?t.downAfter:2*t.downAfter}function _y(t,e){
+    return!0;let i=Math.max(r,Iy(t,e,n));return n-s>=cM*i/1e3}function Iy({plan:t},{fromOffset:e},n){return t.holdsReplies||n<=e?t.downAfter:2*t.downAfter}function Ty(t,e){
     if(e.suspectedEpoch!==e.ballot.epoch||e.server!=="running")return!1;let n=[e,...T(t)].filter(o=>o.suspectedEpoch===e.suspectedEpoch),{servers:r,quorum:s}=t.plan;
-    return n.length>=Math.max(O(r.length),Math.min(s,r.length-1))}var SM=5e3,vM=3e3,wM=2e3,bM=1e3;function Ny(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:j(t,n.master,1.2*wt);if(a&&EM(a,n,i))return h({reason:"server-\
+    return n.length>=Math.max(O(r.length),Math.min(s,r.length-1))}var SM=5e3,vM=3e3,wM=2e3,bM=1e3;function _y(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:j(t,n.master,1.2*wt);if(a&&EM(a,n,i))return h({reason:"server-\
     exited",isOwn:i},"the master's process has exited");if(a?.server==="stopped"&&!a.isPreparing)return h({reason:"server-exited",isOwn:i,afterMs:o.downAfter},"the \
     master's process is not running");if(n.isWritable!==M(t)){let u=n.isWritable&&!(i&&xM(t))?bM:0,p={own:20,servers:20,reconnect:10};return h({reason:"phase-change\
     d",preferred:n.master,isOwn:i,afterMs:u},"the phase has changed",p)}if(i)return n.isWritable?AM(t,n):Zi;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
-    return d?Zi:h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(_y(
+    return d?Zi:h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(Ty(
     t,r))return h(c,"a majority of the servers receives nothing from the master");let l=d?o.downAfter+vM:void 0;return RM(t,n,{...c,afterMs:l},s)}function RM(t,e,n,r){
     let{plan:s,now:o}=t,i=R(t),a=i!==void 0&&Zt(i)&&!r;if(!(!a&&n.reason==="master-down"||I(t.sentinels.get(s.nearest),o-F)?.subjectivelyDown))return Zi;let c={sentinels:100,
     servers:500};if(a&&De(t.servers.get(D(t,e.master)??""))||!ea(t,e.epoch)){let{answered:u}=L(t,o-F),f=u<O(s.sentinels.length)?kn(t,u):"Waiting for the Sentinels t\
@@ -1199,26 +1193,26 @@ data:
     tinel reports ${o.master} as master`,{sentinels:200})}return Zi}function MM(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.strict)return!1;if(z(t).some(d=>d.term.epoch>
     e.epoch&&d.term.master!==n.ordinal))return!0;let o=r-F,i=P(t.servers.get(n.me),o)?.replicas??[],a=({master:d,epoch:c})=>c>e.epoch&&(Or(t,d)??n.ordinal)!==n.ordinal&&
     !i.some(({address:l,online:u,lagMs:p})=>l===d&&u&&p<=wM);return[...s.values()].flatMap(d=>I(d,o)??[]).some(a)}function xM(t){let e=R(t);return e?.role!=="replic\
-    a"?!1:Ge(t).every(n=>{let r=P(t.servers.get(n),t.now-F);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var OM=1e4,Cy=750,kM={own:250,servers:250},PM=128,ps={samples:[],replicas:[]};function Ly(t,e,n=!1){let{plan:r,agents:s,confirmed:o,now:i}=t,a=R(t);if(!a||a.role!==
+    a"?!1:Ge(t).every(n=>{let r=P(t.servers.get(n),t.now-F);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var OM=1e4,Ny=750,kM={own:250,servers:250},PM=128,ps={samples:[],replicas:[]};function Cy(t,e,n=!1){let{plan:r,agents:s,confirmed:o,now:i}=t,a=R(t);if(!a||a.role!==
     "master"&&a.replicas.length===0)return h(ps,"not master");let{replicationId:d,offset:c}=a,l=e.replicationId===d?e:ps,u=C(t)?.answeredAt??i,p={offset:c,at:n&&e===
     ps?Ie(t)-fs(r)-1:u},f=l.samples.at(-1)?.offset===c?l.samples:[...l.samples,p],m=[];for(let A of new Set([...r.servers.keys(),...s.keys()])){let b=l.replicas.find(
     E=>E.ordinal===A);A!==r.ordinal&&m.push(IM(t,a,A,f,b))}m.sort((A,b)=>b.offset-A.offset);let y={replicationId:d,replicas:m,samples:TM(f,m.at(-1)?.offset??c)},S=o&&
-    o.replicas<r.minReplicas&&i-o.askedAt<Cy;return m.some(({isAcknowledging:A,lagMs:b})=>A&&(S||b>=Cy))?h(y,"a replica may be falling behind",kM):h(y,"no replica i\
+    o.replicas<r.minReplicas&&i-o.askedAt<Ny;return m.some(({isAcknowledging:A,lagMs:b})=>A&&(S||b>=Ny))?h(y,"a replica may be falling behind",kM):h(y,"no replica i\
     s falling behind")}function IM(t,e,n,r,s){let o=D(t,n),i=Ie(t),a=fs(t.plan),d=e.replicas.filter(S=>S.online&&S.address===o),c=s?.offset??0,l=-1/0;for(let S of d)
     c=Math.max(c,S.offset),S.offset>0&&(l=Math.max(l,i-S.lagMs-yt));let u=t.servers.get(o);u?.info?.linkUp&&u.info.replicationId===e.replicationId&&(c=Math.max(c,u.
     info.offset),l=Math.max(l,u.infoAt)),c=Math.min(c,e.offset);let p=r.findIndex(S=>S.offset>c),f=r[p]?.at??1/0,m=Math.max(0,i-f),y=p<0?i:r[p-1]?.at??-1/0;return{ordinal:n,
     address:o,offset:c,lagMs:m,caughtUpAt:Math.max(y,s?.caughtUpAt??-1/0),isOnline:d.length>0,isAcknowledging:d.some(S=>S.lagMs<=a),isSlow:l>f,isLoading:d.length>0&&
     d.every(S=>S.offset===0),isLagging:d.length>0&&m>(s?.isLagging?.75*a:a)}}function TM(t,e){let n=t.filter(({offset:i})=>i>e);if(n.length<=PM)return n;let r=i=>n.
     at(-1).at-n[i].at+1,s=i=>r(i-1)/r(i+1),o=1;for(let i=2;i<n.length-1;i++)s(i)<s(o)&&(o=i);return n.toSpliced(o,1)}function fs({maxLag:t}){return t||OM}function na({
-    replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var _M=1500;function Dy(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=CM(t,e,s,r);return NM(t,e)?{epoch:s,
+    replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var _M=1500;function Ly(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=CM(t,e,s,r);return NM(t,e)?{epoch:s,
     lagging:[],unpromotable:[],...a,delaysReplies:!0}:a}let o=j(t,n.term.master),i=o?.isLeading?o.replication:o?.replication??n.replication;return i?.epoch===s?i:void 0}
     function NM({plan:t},e){let n=t.holdsReplies?na(e,t):void 0;return n?.isSlow===!0&&n.lagMs>=t.maxLag/2}function CM(t,{replicas:e},n,r){let{minReplicas:s,maxLag:o,
     persistent:i,holdsReplies:a}=t.plan,d=R(t),c=s>0?e.filter(({isLagging:p})=>p):[];if(r&&d&&i&&!a){let p=ra(e.filter(({lagMs:m})=>m>=_M)),f={id:d.replicationId,offset:d.
     offset};return{epoch:n,lagging:ra(c),unpromotable:p,stoppedAt:f}}let l=e.find(({isOnline:p})=>p);if(!l||c.length===0)return;let u=c.filter(({isSlow:p,lagMs:f})=>p&&
-    (!l.isLagging||f-l.lagMs>o/2));return{epoch:n,lagging:ra(c),unpromotable:ra(u)}}function ra(t){return t.map(({ordinal:e})=>e).sort()}function Fy(t,e){let n=Math.
+    (!l.isLagging||f-l.lagMs>o/2));return{epoch:n,lagging:ra(c),unpromotable:ra(u)}}function ra(t){return t.map(({ordinal:e})=>e).sort()}function Dy(t,e){let n=Math.
     max(...e.map(({term:d})=>d.epoch)),r=e.filter(({replication:d})=>d?.epoch===n&&d.stoppedAt),s=r.flatMap(({replication:d})=>d?.stoppedAt??[]),o=e.find(({ordinal:d,
     position:c})=>c&&d===r[0]?.term.master),{wasMaster:i,repair:a}=o?.position??{};return o&&(!i||a==="shortened"||o.server==="incompatible")?t:t.filter(({ordinal:d,
-    position:c})=>d===o?.ordinal||s.every(({id:l,offset:u})=>c?.stream?.id===l&&c.stream.offset>=u))}function jy(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,l=[i,...[...s.values()].map(({report:k})=>k)],u=l.filter(({term:k})=>k.master!==
+    position:c})=>d===o?.ordinal||s.every(({id:l,offset:u})=>c?.stream?.id===l&&c.stream.offset>=u))}function Fy(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,l=[i,...[...s.values()].map(({report:k})=>k)],u=l.filter(({term:k})=>k.master!==
     void 0),p=u.filter(k=>vt(k,a.term.lineage)),f=u.filter(({position:k})=>k?.epoch!==0||k.isUnreadable),m=f.filter(k=>!p.includes(k)).map(({ordinal:k})=>k);if(ms(t)&&
     m.length>0&&m.length>=f.length/2)return`the volumes of ${fe([a.ordinal,...m].sort())} are from different topologies. ${an}`;if(d.length===0||o-c>=r.whenAbandonedAfter)
     return;let y=k=>nl(t,k),S=a.position.epoch>0,w=p.reduce((k,{term:re})=>re.epoch>k.epoch?re:k,a.term);if(S&&d.includes(w.master??-1)&&!(r.holdsReplies&&w.isWritable))
@@ -1226,10 +1220,10 @@ data:
     length),E=p.length<l.length,_=p.filter(({ordinal:k})=>!(E&&d.includes(k)));return ms(t)&&l.some(({term:k})=>k.lineage!==void 0)&&_.length<b?y(E?`a volume is new\
     , and ${A}`:A):S&&M(t)&&a.term.isWritable&&!rl(t,a)?y(A):void 0}function ms({plan:t,incarnation:e}){return t.whenEmpty!=="start"&&!H(e?.record)}function nl({plan:t},e){
     return`${e}. Another server can be promoted after ${t.whenAbandonedAfter/1e3} s`}function rl(t,{address:e,position:n}){let{master:r}=L(t,t.now-F);return r===e&&
-    n.wasMaster===!0&&n.repair!=="shortened"}var Wy=2e3,LM=3e3;function sa(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=BM(e),i=UM(t,s,o);if(i)return i;let a=DM(t,e)?Fy(o,[s,...r]):o,d=Math.max(n.servers.length,
+    n.wasMaster===!0&&n.repair!=="shortened"}var $y=2e3,LM=3e3;function sa(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=BM(e),i=UM(t,s,o);if(i)return i;let a=DM(t,e)?Dy(o,[s,...r]):o,d=Math.max(n.servers.length,
     ...fr([s,...r].map(({membership:w})=>w))),c=[...Array(d).keys()].filter(w=>!r.some(A=>A.ordinal===w)),l=r.reduce((w,{term:A})=>A.epoch>w.epoch?A:w,s.term),[u]=a;
     if(!u)return Rn(c);let p=c.filter(w=>!(pt(u)&&HM(t,e,w,u))),f={...e,ranked:a,best:u,missing:c,expected:p,lastTerm:l},m=WM(t,f);if(m)return m;let y=qM(t,f),S=pt(
-    u)?void 0:jy(t,f,y);return S?{waitsFor:S}:y?FM(f):jM(t,f)}function DM(t,{own:e,since:n}){let r=oa(t,e,e.term.master),s=r!==void 0&&r.server!=="recovering"&&!oe(
+    u)?void 0:Fy(t,f,y);return S?{waitsFor:S}:y?FM(f):jM(t,f)}function DM(t,{own:e,since:n}){let r=oa(t,e,e.term.master),s=r!==void 0&&r.server!=="recovering"&&!oe(
     r);return t.now-n<t.plan.whenAbandonedAfter*(s?2:1)}function FM({ranked:t,promises:e,best:n,missing:r}){let s=t.find(o=>xr(o,e));return s?{choice:ol(s),isCertain:!0}:
     JM(e,n,r)}function jM(t,e){let{best:n,promises:r,own:s,expected:o,lastTerm:i,since:a}=e,d={choice:ol(n),isCertain:xr(n,r)},c=$M(t,e);if(c.length>0)return{waitsFor:nl(
     t,`${fe(c)} may have newer data`)};if(d.isCertain&&pt(n))return d;let l=p=>!pt(n)&&sl(t,s,p)==="loading",u=o.filter(p=>l(p)||YM(t,p,n,i.master,a));return u.length>
@@ -1244,72 +1238,72 @@ data:
     sort((f,m)=>s(f)-s(m)||ZM(m,f,t)),i=o.filter(({ordinal:f})=>!n.includes(f)),[a]=i,d=a?.position.wasMaster&&a.position.epoch===o[0]?.position.epoch;if(a!==void 0&&
     a.term.epoch>=(o[0]?.position.epoch??0)&&(pt(a)||d))return[...new Set([...i,...o])];if(a===o[0])return o;let l=i.filter(f=>pt(f)&&xr(f,e)),p=e.length>=t.own.size&&
     e.every(({position:f})=>f.epoch>0)&&a?.position.stream?[a]:[];return[...new Set([...l,...p,...o])]}function HM(t,{own:e,suspects:n,since:r},s,o){let i=oa(t,e,s);
-    return!i||i.ballot.epoch<o.ballot.epoch||!M(t)?!1:n?.includes(s)||i.disk?.hasFailed?!0:oe(i)&&!oe(o)&&t.now-r>=Wy}function VM({now:t,incarnation:e},n,r){return t-
-    r<Wy||H(e?.record)&&n.position.epoch===0}function qM({plan:t,incarnation:e},{missing:n,lastTerm:r}){return!t.strict||!r.isWritable||H(e?.record)?!1:t.syncsWrites||
+    return!i||i.ballot.epoch<o.ballot.epoch||!M(t)?!1:n?.includes(s)||i.disk?.hasFailed?!0:oe(i)&&!oe(o)&&t.now-r>=$y}function VM({now:t,incarnation:e},n,r){return t-
+    r<$y||H(e?.record)&&n.position.epoch===0}function qM({plan:t,incarnation:e},{missing:n,lastTerm:r}){return!t.strict||!r.isWritable||H(e?.record)?!1:t.syncsWrites||
     n.length>0}function GM(t,e,n){let{master:r}=e;if(!(r===void 0||r===t.plan.ordinal||e.isWritable!==M(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function YM(t,e,n,r,s){
     let{now:o}=t,i=D(t,e),a=t.servers.get(i??""),d=P(a,Math.max(s,o-F)),c=pt(n),{isSnapshot:l,estimate:u=0}=n.position,p=d!==void 0&&Ao(d)&&d.offset>u;return l&&p&&
     ms(t)?!0:d?d.role==="master"||d.priority>0&&(!c||M(t)&&d.offset>(n.position.stream?.offset??0)):!a||c&&e===r?!1:a.askedAt>=s&&!Z(a,o)?De(a)&&!c:o-s<LM||ta(t,i,s)}
     function KM(t,{promises:e,since:n,best:r,missing:s}){let{plan:o,now:i}=t,a=Re(e.map(({ordinal:l})=>l),o.servers.length);if(!a&&(o.strict||!M(t)))return Rn(s);if(!M(
-    t)||pt(r)||e.every(({position:l})=>l.maxEpoch===0))return;let d=Uy(e,r,s);if(d)return d;if(zM(e,r))return{waitsFor:XM};if(r.position.epoch>0)return a||rl(t,r)?void 0:
+    t)||pt(r)||e.every(({position:l})=>l.maxEpoch===0))return;let d=Wy(e,r,s);if(d)return d;if(zM(e,r))return{waitsFor:XM};if(r.position.epoch>0)return a||rl(t,r)?void 0:
     Rn(s);if(o.whenEmpty!=="start")return{waitsFor:`no reachable server has data. ${s.length>0?`Waiting for ${fe(s)}`:"All servers are empty. Restore a backup, or r\
     un cdkrs recover to start without data"}. ${an}`};let c=s.filter(l=>QM(t,l));if(c.length>0)return Rn(c);if(!(s.length===0||i-n>=o.whenEmptyAfter))return{waitsFor:`\
     no reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}var XM="the data files have lost their ends, so their positions cannot be\
      read. See the runbook 'A damaged data file'";function zM(t,{position:e}){let n=t.map(({position:r})=>r).filter(r=>r!==e&&r.epoch>0);return e.repair==="shortene\
     d"&&n.some(({file:r,repair:s})=>!e.file||!r&&s==="shortened")}function QM({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??""):
-    void 0;return I(o,e-F)!==void 0&&Z(n.get(t.servers[s]??""),e)}function pt({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function Uy(t,{
+    void 0;return I(o,e-F)!==void 0&&Z(n.get(t.servers[s]??""),e)}function pt({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function Wy(t,{
     position:e},n){let r=({ordinal:c,term:l,position:{file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.master===c?{...u,bytes:0}:u;return!(e.
     file&&Er(e.file,f)>=0)},s=({position:c})=>e.wasMaster&&e.repair!=="shortened"&&e.epoch>=c.maxEpoch,o=c=>e.epoch===0||!s(c)&&r(c),i=t.filter(c=>c.position.isUnreadable&&
     o(c));if(i.length===0)return;let a=fe(i.map(({ordinal:c})=>c).sort()),d=n.length>0?` Waiting for ${fe(n)}.`:"";return{waitsFor:`the data files of ${a} cannot be\
-     read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function JM(t,e,n){let r=Uy(t,e,n);return r||{waitsFor:`no reachable \
+     read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function JM(t,e,n){let r=Wy(t,e,n);return r||{waitsFor:`no reachable \
     server provably has every confirmed write. ${n.length>0?`Waiting for ${fe(n)}`:"Data has been lost on at least one server"}. ${an}`}}function Rn(t){return t.length===
     0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${fe(t)}, which may have the newest data`}}function ol({ordinal:t,position:e}){
     return{master:t,position:e}}function ZM(t,e,{preferred:n,prompt:r}){let s=o=>Number(o(t)??0)-Number(o(e)??0);return ex(t,e)||s(({ordinal:o})=>o===n)||s(({canServe:o,
     ballot:i})=>i.epoch>1&&o)||s(({skipped:o})=>!o)||s(({position:o})=>o.wasMaster)||s(o=>o.term.epoch>0&&!wn(o)&&!o.disk?.isFull)||s(({position:o})=>!o.mayHaveLostWrites)||
     s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function ex(t,e){let[n,r]=[t.position,e.position];if(!(n.received||r.received)||n.epoch===
-    0||r.epoch===0)return tx(n,r);let[s,o]=[$y(t),$y(e)];return s.id===o.id?s.offset-o.offset||+!n.received-+!r.received:s.epoch-o.epoch||s.since-o.since}function $y({
+    0||r.epoch===0)return tx(n,r);let[s,o]=[jy(t),jy(e)];return s.id===o.id?s.offset-o.offset||+!n.received-+!r.received:s.epoch-o.epoch||s.since-o.since}function jy({
     position:t,term:e}){let{received:n,stream:r,file:s,epoch:o,maxEpoch:i}=t;return r?{...r,epoch:r.offset>0?o:0,since:1/0}:n??{epoch:s?.epoch??(e.isWritable?i:o),id:"",
     offset:0,since:0}}function tx(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(
     t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;
     return t.file&&e.file?Er(t.file,e.file):n||s(t)-s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}function nx(t,e){
     let{isSnapshot:n,wasMaster:r,received:s,epoch:o,estimate:i=0}=t.position;return!n||!r||s||e.received||e.epoch===0?!1:e.stream?Math.min(e.stream.offset,ho(t.term,
-    e.stream.id))>i:e.isSnapshot===!0&&e.maxEpoch>o&&Number(e.estimate)>i}var By=300,il=1500,Hy={running:3e3,stopped:3e4,loading:6e5},Vy=200,rx=1200,qy=300,sx=3e3,ox={servers:200,sentinels:500},ix=100;function Gy(t,e,n,r){let{member:s,
-    own:o,switchover:i,isNodeLost:a}=n,d=on(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=Vy?ax(t,e.election,n):e.election;return lx(t,{...e,sealedSince:f,election:y},
-    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",cx(t,e,d)):e,u=Ny(t,s,d,o,a),p=r.add("detection",u)??i??dx(t,d,o);return p?Xy(t,l,n,p,r.
+    e.stream.id))>i:e.isSnapshot===!0&&e.maxEpoch>o&&Number(e.estimate)>i}var Uy=300,il=1500,By={running:3e3,stopped:3e4,loading:6e5},Hy=200,rx=1200,Vy=300,sx=3e3,ox={servers:200,sentinels:500},ix=100;function qy(t,e,n,r){let{member:s,
+    own:o,switchover:i,isNodeLost:a}=n,d=on(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=Hy?ax(t,e.election,n):e.election;return lx(t,{...e,sealedSince:f,election:y},
+    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",cx(t,e,d)):e,u=_y(t,s,d,o,a),p=r.add("detection",u)??i??dx(t,d,o);return p?Ky(t,l,n,p,r.
     nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:l},u.why)}function ax(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=go(n.ballot,[r,...z(t)]).
     filter(({position:o})=>o.stream);return{...e,prompt:s.map(({ordinal:o})=>o)}}function dx(t,e,n){let r=e.master===n.ordinal?n:j(t,e.master),o=!(r?.isLeading||r?.
     isPreparing||n.hasCaughtUp)||M(t)&&t.override?.loadsCopy;return gn(t)&&o?{reason:"manual-promotion",isOwn:!0}:void 0}function cx(t,{election:e,lastCrashMs:n},r){
     let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==o)||e.reason==="switchover"||!r.isWritable)return h({lastCrashMs:n},"finished");let{
     reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[D(t,o),D(t,e.oldMaster)];return{...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",
-    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function lx(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=E=>Xy(t,e,n,
-    E,r.nextNumber),l=E=>h({failover:{...e,attempt:void 0}},E),u=Ky(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
+    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function lx(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=E=>Ky(t,e,n,
+    E,r.nextNumber),l=E=>h({failover:{...e,attempt:void 0}},E),u=Yy(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
     no master`,u),again:100}),a.epoch===0){let E=mx(t,e.sealedSince);return E?c(E):l("waiting for server 0 to start the new topology")}if(a.isWritable!==M(t))return c(
     {reason:"phase-changed",afterMs:il});let p=d?.master===s.ordinal?i:j(t,d?.master);if(p?.isPreparing){let E=`server ${p.ordinal} has been elected, and is startin\
     g`,_=fx(t,n,p,e.sealedSince);return _?{...c(_),why:E}:l(E)}if(s.strict&&!Mr(o))return l("writing the promise to the volume");let f=[i,...z(t)],m=e.election?.epoch===
     a.epoch&&!d?e.election:void 0,{suspects:y}=a,S={own:i,suspects:y,preferred:m?.preferred,prompt:m?.prompt,since:e.sealedSince},w=m!==void 0&&ux(t,i,m);if(m&&a.coordinator===
-    t.agentId&&w){let E=sa(t,{...S,promises:go(a,f)});if("choice"in E)return hx(t,e,m,E)}let A=sa(t,{...S,promises:Yy(t,n)});if("waitsFor"in A&&!d&&!px(o))return l(
+    t.agentId&&w){let E=sa(t,{...S,promises:go(a,f)});if("choice"in E)return hx(t,e,m,E)}let A=sa(t,{...S,promises:Gy(t,n)});if("waitsFor"in A&&!d&&!px(o))return l(
     A.waitsFor);let b=m!==void 0&&!w||gn(t)&&!d&&!m;return c({reason:m?.reason??"election-stalled",suspects:y,isOwn:b,afterMs:b?0:il})}function ux(t,e,{votedAt:n,isRaised:r}){
-    let{plan:s,realNow:o}=t;return!(!s.strict&&o-(n??o)>=sx)&&(r||!zy(t,e))}function px({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}
-    function Yy(t,{member:e,own:n}){let r={...e.ballot,sizes:Qy(t,n)};return[n,...z(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function fx(t,e,n,r){
-    let{ballot:s,choice:o}=e.member;if(t.now-r<Vy||o?.isForced||!s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=Yy(t,e),c=sa(t,
+    let{plan:s,realNow:o}=t;return!(!s.strict&&o-(n??o)>=sx)&&(r||!Xy(t,e))}function px({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}
+    function Gy(t,{member:e,own:n}){let r={...e.ballot,sizes:zy(t,n)};return[n,...z(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function fx(t,e,n,r){
+    let{ballot:s,choice:o}=e.member;if(t.now-r<Hy||o?.isForced||!s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=Gy(t,e),c=sa(t,
     {own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&d.find(({ordinal:p})=>p===c.choice.master);if(!l||a.includes(l.ordinal)||!l.canServe||oe(l))return;let{
-    server:u}=n;return u==="loading"||u==="stopped"&&!oe(n)&&!n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:Hy[u]}:{reason:"winner-not-ready",suspects:a,
-    afterMs:Hy.running}}function mx(t,e){let{plan:n,now:r}=t,s=T(t).some(({server:o})=>o==="recovering")?il:0;return n.ordinal===0||gn(t)?{reason:"first-start",isOwn:!0,
-    afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?{reason:"first-start"}:void 0}function Ky(t,e=!1){return e||t>=ix?ox:{}}function hx(t,e,{epoch:n,suspects:r,
+    server:u}=n;return u==="loading"||u==="stopped"&&!oe(n)&&!n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:By[u]}:{reason:"winner-not-ready",suspects:a,
+    afterMs:By.running}}function mx(t,e){let{plan:n,now:r}=t,s=T(t).some(({server:o})=>o==="recovering")?il:0;return n.ordinal===0||gn(t)?{reason:"first-start",isOwn:!0,
+    afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?{reason:"first-start"}:void 0}function Yy(t,e=!1){return e||t>=ix?ox:{}}function hx(t,e,{epoch:n,suspects:r,
     openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.master)&&t.now-s<rx)return h({failover:e},`waiting for an alternative to server ${o.master}`);let a={to:D(t,
     o.master),epoch:n,loss:i?void 0:"writes-only-on-unavailable-servers"},d=[g("candidate-chosen",{...a,reason:o.isForced?"manual-promotion":"most-up-to-date"})];return{
-    ...h({failover:{...e,attempt:void 0},choice:o},"a master is chosen"),log:d}}function Xy(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.
+    ...h({failover:{...e,attempt:void 0},choice:o},"a master is chosen"),log:d}}function Ky(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.
     epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(_,G)=>({...h({failover:{...e,attempt:u}},_,G),again:50}),f=vx(t,n,r,s,
-    u.since);if(f)return u={...u,votes:void 0},p(f,Ky(i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&zy(t,r)?yx(t):void 0,S=Math.max(c+1,
+    u.since);if(f)return u={...u,votes:void 0},p(f,Yy(i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&Xy(t,r)?yx(t):void 0,S=Math.max(c+1,
     y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),M(t)&&c>=1&&u.votes?.outcome!=="won"){let _=Sx(t,u,S,o);if(u=_.memory,u.votes?.outcome!=="won"||s.isHeld)return{
     ..._,memory:{failover:{...e,attempt:u}}}}let w=u.votes?.epoch??S;if(a==="sentinels-report-wrong-master")return gx(t,e,u,w);if(s.isHeld)return p("waiting for a r\
-    eplica to catch up");let A={epoch:w,coordinator:t.agentId,isWritable:M(t),sizes:Qy(t,r),suspects:s.suspects},b={epoch:w,reason:a,preferred:d,suspects:s.suspects,
+    eplica to catch up");let A={epoch:w,coordinator:t.agentId,isWritable:M(t),sizes:zy(t,r),suspects:s.suspects},b={epoch:w,reason:a,preferred:d,suspects:s.suspects,
     openedAt:i,oldMaster:n.record.term.master,since:u.since,votedAt:u.votedAt,isRaised:u.isRaised},E=[g("election-started",{epoch:w,reason:a})];return{...h({failover:{
-    ...e,attempt:void 0,election:b},ballot:A},"a ballot is open"),log:E}}function zy(t,e){let{plan:n}=t,r=[e,...T(t)].map(({term:i})=>i);if(r.length>=n.servers.length||
+    ...e,attempt:void 0,election:b},ballot:A},"a ballot is open"),log:E}}function Xy(t,e){let{plan:n}=t,r=[e,...T(t)].map(({term:i})=>i);if(r.length>=n.servers.length||
     e.ballot.epoch<1)return!1;let s=r.filter(({master:i})=>i!==void 0).length,o=n.hasSentinel||s<r.length;return gn(t)||n.persistent&&o&&s>0&&s<O(n.servers.length)}
-    function yx({realNow:t,wallClockOffset:e=0}){return Math.floor((t+e)/1e3)}function gx({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+qy};
+    function yx({realNow:t,wallClockOffset:e=0}){return Math.floor((t+e)/1e3)}function gx({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+Vy};
     return{...h({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,
-    reason:r})]}}function Sx(t,e,n,r){let{now:s,realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=ky(t,
-    a,r),{epoch:l,outcome:u}=c.memory;if(u==="failed"){let m=s+qy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.why},again:50}}let p=u===
+    reason:r})]}}function Sx(t,e,n,r){let{now:s,realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=Oy(t,
+    a,r),{epoch:l,outcome:u}=c.memory;if(u==="failed"){let m=s+Vy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.why},again:50}}let p=u===
     "outvoted"?{epoch:l,since:s}:c.memory,f=c.orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function vx(t,{
     record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.term,{reason:d,afterMs:c=0}=r,l=T(t).filter(({server:w})=>w!=="recovering");if(i-s<c+wx(n,l,r))return"an elect\
     ion is about to start";if(gn(t))return;let u=[n,...l].map(({ordinal:w})=>w),p=[...o.servers.keys()].filter(w=>!u.includes(w)),f=o.strict||!M(t)||d==="sentinels-\
@@ -1317,16 +1311,16 @@ data:
     ""&&a===o.ordinal;if(bx(t,m?e.term.epoch:n.ballot.epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+
     o.failoverTimeout)return;let S=p.filter(w=>{let A=t.servers.get(o.servers[w]);if(w===a||!A)return!1;if(Z(A,i))return!Re(u,o.servers.length);let b=P(A,s);return b?
     b.priority!==0:A.askedAt<s});return S.length>0?`leaving the failover to the Sentinels, because ${fe(S)} has no agent`:void 0}function wx(t,e,{reason:n,isOwn:r}){
-    if(oe(t)&&n!=="switchover")return By*(e.length+t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-not-ready",i=({ordinal:a})=>a===
-    t.term.master&&!o?s:a<t.ordinal;return r?0:By*e.filter(a=>i(a)&&!oe(a)).length}function bx(t,e,n){let r=L(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||
-    !s?!1:Z(s,t.now)?ta(t,r.master,n):s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function Qy(t,e){let n=[e,...T(t)].filter(({server:o})=>o!=="reco\
+    if(oe(t)&&n!=="switchover")return Uy*(e.length+t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-not-ready",i=({ordinal:a})=>a===
+    t.term.master&&!o?s:a<t.ordinal;return r?0:Uy*e.filter(a=>i(a)&&!oe(a)).length}function bx(t,e,n){let r=L(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||
+    !s?!1:Z(s,t.now)?ta(t,r.master,n):s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function zy(t,e){let n=[e,...T(t)].filter(({server:o})=>o!=="reco\
     vering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>Re(r,o));return s.length>0?s:[e.size]}var Rx=3e4,Ex=5e3;function al(t,e){let{plan:n}=t,r=T(t).filter(oe).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&!r.includes(i)))
     return{reason:"NoReplica",message:"No replica with a working disk is connected to the master."};if(!Ax(t))return{reason:"TooFewSentinels",message:"Too few Senti\
     nels outside the master's pod reply."};let s=O(n.servers.length);return!n.strict||Mx(t)>=s?void 0:{reason:"TooFewAgents",message:`An election needs the agents o\
     f ${s} replicas with working disks, connected to each other on port ${js}.`}}function Ax({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>I(e.get(o),n-me)),
     s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=O(t.sentinels.length)}function Mx(t){let e=T(t).filter(r=>r.server!=="recoveri\
-    ng"&&!oe(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function Jy(t,{replicas:e}){
-    let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!j(t,r));return n.length>0?fe(n.map(({ordinal:r})=>r).sort()):void 0}function Zy(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
+    ng"&&!oe(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function Qy(t,{replicas:e}){
+    let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!j(t,r));return n.length>0?fe(n.map(({ordinal:r})=>r).sort()):void 0}function Jy(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
     since:o=r}=e;if(R(t)?.role!=="master")return xx;if(r-s<Ex)return h(e,"checked recently");let i=al(t,n);if(!i){let u=e.isLogged?[g("failover-possible")]:[];return{
     ...h({checkedAt:r},"a failover is possible"),log:u}}let{reason:a,message:d}=i,c=r-o>=Rx,l=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...h(
     {checkedAt:r,since:o,isLogged:c},d),log:l}}var xx=h({},"not master");var Ox=2e3,kx={own:0,servers:0};function En({observed:t,nextNumber:e},n){let r=e();return{...ft({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
@@ -1337,50 +1331,50 @@ data:
     return t==="promoting"||t==="active"}function cl({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
     promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function ll(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
     load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||cl(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function ia(t,e=Number.
-    NEGATIVE_INFINITY){return hs(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Kt(r.record)})}function eg(t){let{record:e,isSaving:n}=t.
+    NEGATIVE_INFINITY){return hs(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Kt(r.record)})}function Zy(t){let{record:e,isSaving:n}=t.
     incarnation;return n?h(void 0,"writing the topology's phase to the volume",we):e?.phase==="receiving"?Tx(t,e):Px(t)?B({phase:"active"},"volume-in-use"):e?Ix(t,e):
     !t.plan.hasServer||t.server.state==="waiting"?B({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",we)}function ul({incarnation:t}){let e=[t.record,
     ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Kt(n))}function Px({data:t,server:e,sentinelState:n}){return t.there||
     e.state==="running"||n.configEpoch>0||n.hadData}function Ix(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
     "active");if(o)return B({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!ul(t))return h(void 0,"no data is expected",we);let i=ia(t);if(i.length>0)
-    return dl(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return tg(
+    return dl(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return eg(
     t,e)??dl("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return B({phase:"new",id:s.find(({id:u})=>u!==void 0)?.id??
     r.unusedId},"proposed");let a=hs(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return dl(`the agents at ${a.join(" ")} have not accepted the ID o\
     f the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=lt(s);return B({phase:"receiving",id:e.id,load:c,hasReceived:!0,
     writer:l},"all-members-agree")}function Tx(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Kt),o=s.length===hs(n).length&&n.servers.
-    some((d,c)=>ng(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return B(ll(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[An(t)??-1]??"")?.record;return a?.phase===
-    "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...B({...e,load:a.load},"copying the load record"),log:[]}:tg(t,e)??h(void 0,"receivi\
-    ng",we)}function tg(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||ia(t).length>0||e.phase!=="new"&&n.phase!=="ne\
-    w"&&!ng(t,0))return;let[r,s]=[n.load??e.load,lt([n,e])];return B({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function ng(t,e){
-    let{lineage:n,master:r}=t.epochRecord?.term??{};return n===void 0||r===void 0?!0:z(t).some(s=>s.ordinal===e&&s.term.master!==void 0)}function rg(t){let{incarnation:e}=t,
+    some((d,c)=>tg(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return B(ll(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[An(t)??-1]??"")?.record;return a?.phase===
+    "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...B({...e,load:a.load},"copying the load record"),log:[]}:eg(t,e)??h(void 0,"receivi\
+    ng",we)}function eg(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||ia(t).length>0||e.phase!=="new"&&n.phase!=="ne\
+    w"&&!tg(t,0))return;let[r,s]=[n.load??e.load,lt([n,e])];return B({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function tg(t,e){
+    let{lineage:n,master:r}=t.epochRecord?.term??{};return n===void 0||r===void 0?!0:z(t).some(s=>s.ordinal===e&&s.term.master!==void 0)}function ng(t){let{incarnation:e}=t,
     n=z(t).find(({isLeading:a})=>a),[r,s]=[e.record,n&&e.peers.get(n.address)?.record],o=h(void 0,"the volume keeps its record");if(!pl(t)||e.isSaving||!r?.id||!s?.
     id||r.id===s.id||H(r)||H(s))return o;if(s.phase==="active")return r.phase==="active"?o:B(s,"joining-the-master");let i=s.phase==="receiving"?s.writer:void 0;return B(
     {phase:"receiving",id:s.id,load:s.load,writer:i,hasReceived:!0},"joining-the-head")}function pl({data:t,epochRecord:e}){return!t.there&&e!==void 0&&e.term.master===
     void 0}function dl(t){return h(void 0,t,we)}function B(t,e){return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:we,why:e,log:[g("incarnation",{
-    phase:t.phase,id:t.id,reason:e})]}}function sg(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return U(e,"This pod's topology has no 'backup'\
+    phase:t.phase,id:t.id,reason:e})]}}function rg(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return U(e,"This pod's topology has no 'backup'\
      setting.");if(H(r))return U(e);if(!a||r.phase!=="active"&&r.phase!=="receiving")return U(e,"The topology is starting, or is being promoted.");if(r.writer?.migration&&
     r.writer.role!=="active")return U(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=T(n).filter(({server:m})=>m!=="recover\
     ing");if(d.some(({isLeading:m})=>m))return U(e,"Another server is the master or the head.");if(!Re([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return et(
     t,e,"A restore needs a majority of the servers.");let c=P(C(n),s);if(!c&&n.server.state==="running")return et(t,e,"The server does not reply.");let l=c?.loading?
     void 0:c?.keys,u=aa(e.keys,l);if(u)return U(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
-    ...B(dg(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function og(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
-     or expires",r?we:void 0);if(!e||n)return s;let i=ml(t).filter(c=>H(c)&&c.id!==e.id).find(c=>_x(t,c)||cg(t,c));if(i)return B(dg(e,i),"restore-joined");let a=H(e)?
-    e.load?.replaces:void 0,d=a&&Nx(t,a);return!d||d.id===e.id||H(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function ig(t){let{record:e,peers:n}=t.
+    ...B(ag(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function sg(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
+     or expires",r?we:void 0);if(!e||n)return s;let i=ml(t).filter(c=>H(c)&&c.id!==e.id).find(c=>_x(t,c)||dg(t,c));if(i)return B(ag(e,i),"restore-joined");let a=H(e)?
+    e.load?.replaces:void 0,d=a&&Nx(t,a);return!d||d.id===e.id||H(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function og(t){let{record:e,peers:n}=t.
     incarnation;if(!e?.load?.replaces||e.phase==="active")return t;let r=new Map([...n].filter(([,s])=>s.record.id===e.id));return{...t,incarnation:{...t.incarnation,
-    peers:r}}}function ag({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
+    peers:r}}}function ig({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
     missed:r}}}function fl({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
-    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function dg(t,{id:e,load:n}){
+    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function ag(t,{id:e,load:n}){
     return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function ml({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
     record??[])}function _x(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[An(t)??-1]??"")?.record===
-    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function cg(t,{id:e,phase:n}){return ml(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function Nx(t,e){
-    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return ml(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>cg(t,d));let o=r?.term;if(o?.master===
+    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function dg(t,{id:e,phase:n}){return ml(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function Nx(t,e){
+    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return ml(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>dg(t,d));let o=r?.term;if(o?.master===
     void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
-    phase===(o.isWritable?"active":"receiving")?i:void 0}function lg(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
+    phase===(o.isWritable?"active":"receiving")?i:void 0}function cg(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
     return U(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let l=P(C(n),o);if(!l||l.loading)return et(t,e,"The head is not running, \
     or is loading its data.");let u=aa(e.keys,hl(r)||l.keys);return u||i===void 0?U(e,u):En(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
     if(a===void 0)return ft(s,"keeping the dump");if(a!=="done")return U(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
     d.replaces.dump||!H(r))return U(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...B({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
-    function aa(t,e){return jo({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function hl(t){return H(t)?t.load?.replaces?.keys:0}var Cx=2e3;function yl({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function pg(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
+    function aa(t,e){return jo({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function hl(t){return H(t)?t.load?.replaces?.keys:0}var Cx=2e3;function yl({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function ug(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
     a=b=>({...h(void 0,b,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a("the server must restart\
     , because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let b=[{do:"set-fact",fact:"incomplete",holds:!0},{do:"read-posi\
     tion",number:e()}];return{...a("the volume is from another topology"),orders:b}}let c=[...t.agents.values()].map(({report:b})=>b),l=Fp(n.ordinal,n.servers.length,
@@ -1388,18 +1382,18 @@ data:
     (u=Math.max(u,b.epoch))}let f=r-s.since<Cx&&!c.some(({isLeading:b})=>b),y=u===0&&c.every(b=>b.server==="recovering"&&b.term.epoch===0)&&n.persistent&&n.whenEmpty!==
     "start";if(l.length>0&&!i&&(p||f||y))return a(`this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for\
      ${fe(l)}. ${an}`);let S=jp(c,u),w=[{do:"save-record",record:S}];i&&w.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to t\
-    he volume"),orders:w,log:[g("record-created",{epoch:S.term.epoch,reason:A})]}}function fg(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-F,d=o.term.
+    he volume"),orders:w,log:[g("record-created",{epoch:S.term.epoch,reason:A})]}}function pg(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-F,d=o.term.
     master===void 0&&i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,l=(pr=-1)=>pr>i.epoch||(d||c)&&pr===i.epoch;
-    if(n.strict||!M(t))return ug;if(s.state==="absent")return h(void 0,"the volume has not been read");let u=L(t,a),p=Or(t,u.master);if(!l(u.epoch)||u.epoch>=Qi(t)||
-    p===void 0)return I(t.sentinels.get(n.nearest),a)?ug:Fx;let f={sentinels:100,servers:100,own:100},m=D(t,p),{epoch:y}=u,S=u.votes>=O(n.sentinels.length)&&P(t.servers.
+    if(n.strict||!M(t))return lg;if(s.state==="absent")return h(void 0,"the volume has not been read");let u=L(t,a),p=Or(t,u.master);if(!l(u.epoch)||u.epoch>=Qi(t)||
+    p===void 0)return I(t.sentinels.get(n.nearest),a)?lg:Fx;let f={sentinels:100,servers:100,own:100},m=D(t,p),{epoch:y}=u,S=u.votes>=O(n.sentinels.length)&&P(t.servers.
     get(m),a)?.role==="master",w=p!==n.ordinal&&e.peers.some(({term:pr})=>pr.epoch===y&&pr.master===p),A=u.votes>=O(n.sentinels.length)&&Dx(t,m);if(!S&&(d||!w)&&!A)
     return h(void 0,`the Sentinels report ${m} as master`,f);let[b,E]=[R(t),s.run];if(s.state==="running"&&!b)return h(void 0,"querying the local server",f);let _=b?.
     master===m&&b.linkUp,G=b&&E!==void 0&&!_?{run:E,replicationId:yo(b),position:rn(o,n.ordinal,{run:E,info:b})??Xe(o,n.ordinal,Qe(t))}:void 0,k=p===n.ordinal&&G?Lx(
-    o,G.position,b):void 0,{lineage:re,forcedIn:cd}=o.term,nb={epoch:y,master:p,isWritable:!0,startOffset:0,lineage:re,forcedIn:cd,ancestry:k};return h({...o,promised:{
-    ...ze,epoch:y},term:nb,joinedWith:G},`adopting the master ${m}`)}function mg(t,e){let{term:n}=e,r=Qe(t)?.file?.epoch??0;return!t.plan.strict&&n.isWritable&&r>n.
+    o,G.position,b):void 0,{lineage:re,forcedIn:cd}=o.term,tb={epoch:y,master:p,isWritable:!0,startOffset:0,lineage:re,forcedIn:cd,ancestry:k};return h({...o,promised:{
+    ...ze,epoch:y},term:tb,joinedWith:G},`adopting the master ${m}`)}function fg(t,e){let{term:n}=e,r=Qe(t)?.file?.epoch??0;return!t.plan.strict&&n.isWritable&&r>n.
     epoch&&r<Qi(t)?{...e,term:{epoch:r,isWritable:!0,startOffset:0}}:e}function Lx({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??
     e.stream.offset};return fo({term:t,position:{...e,stream:r}})}function Dx(t,e){let{plan:n,now:r,servers:s}=t,o=R(t);return o?.role!=="master"||e===n.me||!Z(s.get(
-    e),r)?!1:n.minReplicas>0&&o.replicas.length===0}var ug=h(void 0,"the Sentinels report no newer master"),Fx=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var jx=100,$x=500,Wx=1e3;function hg(t,e,n,r,s){let{now:o,plan:i}=t,a=Bx(t,e),d=R(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
+    e),r)?!1:n.minReplicas>0&&o.replicas.length===0}var lg=h(void 0,"the Sentinels report no newer master"),Fx=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var jx=100,$x=500,Wx=1e3;function mg(t,e,n,r,s){let{now:o,plan:i}=t,a=Bx(t,e),d=R(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
     pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(Ie(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
     vl(t,d,a.role);if(l&&gl(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&Hx(t,d,n)){let m=a.changedAt??o;if(gl(n,a.role)&&o-m<i.
     failoverTimeout||!Vx(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=Ux(t,n,r);if(u)return h(a,u);
@@ -1409,26 +1403,26 @@ data:
     plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>$x;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
     void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
     pending:void 0,since:t+jx}}function Hx(t,e,n){let{strict:r,me:s}=t.plan;return!r&&M(t)&&!en(e,s)&&!vl(t,e,n)}function Vx(t,e,n){let r=Math.max(n,t.now-Wx),s=L(t,
-    r);return s.answered>=O(t.plan.sentinels.length)&&s.epoch<=e&&!Ds(t,r)}function Sl(t,e){return t.pending===void 0&&gl(e,t.role)}function yg(t,e,n){let r=R(t);if(!(!r||
+    r);return s.answered>=O(t.plan.sentinels.length)&&s.epoch<=e&&!Ds(t,r)}function Sl(t,e){return t.pending===void 0&&gl(e,t.role)}function hg(t,e,n){let r=R(t);if(!(!r||
     r.loading||!Sl(e,n)))return Ie(t)>=(e.since??1/0)&&vl(t,r,n)?r:void 0}function vl(t,e,n){return n.kind==="follower"?e.master===D(t,n.master):n.kind==="leader"?n.
     isWritable===(e.role==="master"):n.staysMaster?e.role==="master":en(e,t.plan.me)}function gl(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="seale\
     d"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind!=="follower"?!1:t.master===e.master&&t.isHeld===e.isHeld&&
-    t.skipsRejected===e.skipsRejected}var qx=100;function gg(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=z(t);if(o.length<r.size&&Gx(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
+    t.skipsRejected===e.skipsRejected}var qx=100;function yg(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=z(t);if(o.length<r.size&&Gx(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
     e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:u})=>u.coordinator!==""),d=Dd(i,a),c=u=>u.choice&&Ar(u.ballot,d),l=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.
     ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function Gx(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);if(e.term.
-    master===n.ordinal&&e.joinedWith?.run===s.run)return jd(e,o,"leading");let i=!Qe(t)&&(s.state==="waiting"||R(t)?.keys===0);return jd(e,o,i?"empty":void 0)}function Sg(t,e,n,r,s){
+    master===n.ordinal&&e.joinedWith?.run===s.run)return jd(e,o,"leading");let i=!Qe(t)&&(s.state==="waiting"||R(t)?.keys===0);return jd(e,o,i?"empty":void 0)}function gg(t,e,n,r,s){
     if(!n)return Kx(t,e,s);let{ballot:o,choice:i,record:a}=n,d=Xx(t,n,r),c=d.kind==="sealed"&&R(t)?.role==="master",l=c?s.add("demotion",zx(t,n,e.replaced)):void 0,
-    u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",hg(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?Jx(t,n,p,u,r):void 0,m=f?.
-    stream&&s.add("scan",Zx(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Xe(a,-1,Qe(t)).file});let y=s.add("adoption",fg(t,n)),S=t.isSavingRecord?void 0:
+    u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",mg(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?Jx(t,n,p,u,r):void 0,m=f?.
+    stream&&s.add("scan",Zx(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Xe(a,-1,Qe(t)).file});let y=s.add("adoption",pg(t,n)),S=t.isSavingRecord?void 0:
     y??eO(t,n,u,f);S&&s.add("record",tO(t,a,S));let w=sO(t),A=w!=="down"&&w!=="unresponsive",b=u.kind==="leader"&&w!=="down"&&Sl(p,u),E=i!==void 0&&sn(n)&&(!f||uo(f,
     i.position)),_={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:w,canServe:oO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.override&&!0,ballot:o,
     position:Mr(n)&&Yx(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:cd})=>cd),replication:r.replication,isLeading:b,isPreparing:E?
     A:u.kind==="leader"&&w!=="down"&&!b,...nO(t,a,u.kind==="follower"&&!r.isExiting)},{replaced:G}=l??{};return{...y&&a.term.master===n.ordinal&&y.term.master!==n.ordinal?
-    {ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:G,isDeposed:c,report:vg(_,e.report)}}function Yx(t,e){return!e.isWritable&&t.incarnation?.isSaving?
-    !1:e.isWritable===M(t)&&t.incarnation?.record?.phase!=="promoting"}function Kx(t,e,n){if(t.server.state==="absent")return e;n.add("recovery",pg(t,n.nextNumber));
+    {ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:G,isDeposed:c,report:Sg(_,e.report)}}function Yx(t,e){return!e.isWritable&&t.incarnation?.isSaving?
+    !1:e.isWritable===M(t)&&t.incarnation?.record?.phase!=="promoting"}function Kx(t,e,n){if(t.server.state==="absent")return e;n.add("recovery",ug(t,n.nextNumber));
     let r=t.epochRecord?0:yl(t),s=e.report?.ballot===ze&&e.report.term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"reco\
     vering",canServe:!1,ballot:ze,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:fu,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:ze,
-    role:{},report:vg(o,e.report)}}function Xx(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=Np(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||void 0,skipsRejected:Bm(
+    role:{},report:Sg(o,e.report)}}function Xx(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=Np(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||void 0,skipsRejected:Um(
     t,s,r)||void 0};if(s.kind!=="leader"||!s.isWritable)return s;if(!M(t))return{...s,isWritable:!1};let o=R(t);return o?.role!=="replica"||en(o,t.plan.me)&&o.replicationId===
     e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function zx(t,e,n){let{now:r,plan:s}=t;if(sn(e)||!M(t))return h({staysMaster:!1},
     "demoting the server");let o=on(e),{term:i}=e.record,a=i.master===s.ordinal&&e.peers.some(m=>m.term.epoch>i.epoch);if(!o&&(a||Qx(t,e)))return h({staysMaster:!1},
@@ -1436,7 +1430,7 @@ data:
     u=c>=o.epoch&&l>=O(s.sentinels.length),p=r-d.at;if(!u&&p<qx&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h({staysMaster:!0,replaced:d},"waitin\
     g for the announcement",m),again:20}}let f={staysMaster:!1,replaced:{...d,hasRedirected:!0}};return{...h(f,"redirecting the clients"),again:10}}function Qx(t,{ballot:e}){
     let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=L(t,n-F);return s>e.epoch&&o!==r.me&&i>=O(r.sentinels.length)}function Jx(t,e,n,r,{isUnloaded:s,hasLostFile:o}){let{
-    record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Xe(mg(t,i),a,Qe(t));if(d==="waiting")return fl(t,l);let u=yg(t,n,r);if(!(!u||c===void 0||o||Je(t)&&!s))return fl(
+    record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Xe(fg(t,i),a,Qe(t));if(d==="waiting")return fl(t,l);let u=hg(t,n,r);if(!(!u||c===void 0||o||Je(t)&&!s))return fl(
     t,rn(i,a,{run:c,info:u})??l)}function Zx(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"read\
     ing the AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!R(t)?.isOnDisk)return h(void 0,"not needed");let i=s.nextNumber();
     return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function eO(t,e,n,r){if(n.kind!=="sealed")return Dp(e);let{plan:s,server:o}=t,
@@ -1449,51 +1443,51 @@ data:
     return!n?.linkUp||r===void 0?!1:rn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function sO(t){let{server:e,now:n,data:r}=t;return e.state==="waiting"?
     r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":mu(t)?Ie(t)<e.since?"loading":"down":t.busySince!==void 0?Pn(t)?"busy":"unresponsive":Z(C(
     t),n)?"unresponsive":R(t)?.loading===!1?"running":"loading"}function oO(t,{isStopping:e,health:n}){let{strict:r,syncsWrites:s}=t.plan,o=r&&s&&R(t)?.isOnDisk===!1;
-    return!e&&!o&&!n?.disk?.hasFailed&&!t.isGatewayDown}function vg(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(
-    e[r]))return t}return e}var iO=900,aO=3e3,ys=50,dO=10,cO=200,wg={heartbeat:So+ys};function bg(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
-    etection is off in this topology");let i=R(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+wg.heartbeat;
-    if(a===void 0||a!==e.master||!c)return h({master:a,since:d},"the master is reachable",wg);if(da(e))return h(e,"the master's node was reported as lost",Rg);if(e.
+    return!e&&!o&&!n?.disk?.hasFailed&&!t.isGatewayDown}function Sg(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(
+    e[r]))return t}return e}var iO=900,aO=3e3,ys=50,dO=10,cO=200,vg={heartbeat:So+ys};function wg(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
+    etection is off in this topology");let i=R(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+vg.heartbeat;
+    if(a===void 0||a!==e.master||!c)return h({master:a,since:d},"the master is reachable",vg);if(da(e))return h(e,"the master's node was reported as lost",bg);if(e.
     probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<aO?h(e,"the master's heartbeats have not been steady for long enough \
     for node loss detection"):lO(t,e,a,s-o.lastAt,n)}function lO(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
     void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.
-    filter(({at:y})=>i-y>=cO).length;if(r>=iO&&l>=dO)return{memory:{...e,declaredLostAt:i},orders:[],needs:Rg,why:"the master's node is lost",log:[g("node-lost",{master:n,
+    filter(({at:y})=>i-y>=cO).length;if(r>=iO&&l>=dO)return{memory:{...e,declaredLostAt:i},orders:[],needs:bg,why:"the master's node is lost",log:[g("node-lost",{master:n,
     silentMs:Math.round(r),attempts:d.length})],again:ys};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<ys)return{...h(e,u),again:ys-
     (i-p)};let f=s(),m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,
-    again:ys}}var Rg={sentinels:50,own:50};function da({declaredLostAt:t}){return t!==void 0}var uO=5,pO=2e4,fO=6e5;function Eg(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<fO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!wn(n))return h(
+    again:ys}}var bg={sentinels:50,own:50};function da({declaredLostAt:t}){return t!==void 0}var uO=5,pO=2e4,fO=6e5;function Rg(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<fO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!wn(n))return h(
     {askedAt:o},"nothing to move");let i=T(t);if(i.some(({hasLeftSlowDisk:u})=>u))return h({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
     disk?.latencyMs??0)/uO,d=i.filter(u=>u.hasCaughtUp&&u.canServe&&u.disk&&u.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
     disk");let{since:c=s}=e,l=d.filter(u=>!oe(u)).map(({ordinal:u})=>u);return s-c<pO||l.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:l.sort((u,p)=>u-
-    p),askedAt:s},"moving to a faster disk")}var Ag="/switchover";var bl=3e3,xg=100,mO=1e3,hO=5e3,yO=150,gO=15e3,SO=3,vO=38e3,wO=4;function Og(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
+    p),askedAt:s},"moving to a faster disk")}var Eg="/switchover";var bl=3e3,Mg=100,mO=1e3,hO=5e3,yO=150,gO=15e3,SO=3,vO=38e3,wO=4;function xg(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
     "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&M(t),f=(w,A)=>{let b=u?.term.
-    epoch??0,E=w==="slow-disk"?n.fasterReplicas:void 0;return Mg(t,d,{cause:w,request:A,candidates:E,phase:"preflight",since:i,epoch:b,elections:0},n)};if(r&&r.id!==
-    c?.request?.id&&!l?.some(({id:w})=>w===r.id)){let w=AO(t,d,r,p,n.isFenced);return w===void 0?f("requested",r):Rl(d,{id:r.id,outcome:"refused",reason:w})}if(c)return Mg(
+    epoch??0,E=w==="slow-disk"?n.fasterReplicas:void 0;return Ag(t,d,{cause:w,request:A,candidates:E,phase:"preflight",since:i,epoch:b,elections:0},n)};if(r&&r.id!==
+    c?.request?.id&&!l?.some(({id:w})=>w===r.id)){let w=AO(t,d,r,p,n.isFenced);return w===void 0?f("requested",r):Rl(d,{id:r.id,outcome:"refused",reason:w})}if(c)return Ag(
     t,d,c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):bO(t,d,n,i-s);if(!p||n.isFenced||d.stopping)return h(d,"no switchover");if(n.fasterReplicas)return f(
     "slow-disk");if(!t.plan.strict)return h(d,"no switchover");let y=u.server==="running"&&ea(t,u.term.epoch)?d.downSince??i:void 0,S=EO(t,u,y);return S?f(S):h(y===
     d.downSince?d:{...d,downSince:y},"no switchover")}function bO(t,e,{own:n,cannotSync:r},s){return(!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="run\
-    ning")&&s<bl?ht(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-vO&&RO(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:Tg(t,h(e,
+    ning")&&s<bl?ht(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-vO&&RO(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:Ig(t,h(e,
     "not master"),n)}function RO(t,e){let{servers:n,minReplicas:r}=t.plan,s=T(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&
     (c.canServe||c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&M(t)&&a.length<r}function EO(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
     if(i&&T(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=I(a,s-F);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
-    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function kg({current:t},e){if(!(!t||t.phase==="preflight"||e.
+    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function Og({current:t},e){if(!(!t||t.phase==="preflight"||e.
     ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function gs({current:t,stopping:e}){return t?.pausedAt!==
     void 0||e!==void 0}function AO({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
     chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
-    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function Mg(t,e,n,{own:r,hasVotes:s,
+    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function Ag(t,e,n,{own:r,hasVotes:s,
     pausedAt:o,lag:i}){let{now:a,realNow:d}=t,c={...e,current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return OO(t,c,r);if(!r?.isLeading)return mt(t,c,"the \
     server has exited");let l=T(t);return l.length>0&&l.every(({isStopping:u})=>u)?mt(t,c,"all replicas are stopping"):n.phase==="preflight"?MO(t,c,i):n.phase==="ca\
     tch-up"?xO(t,c,o):n.phase==="votes"&&s?ht({...c,current:{...n,phase:"catch-up",since:a,pausedAt:d}},"pausing writes",{}):a-n.since<bl?ht(c,"starting the electio\
     n",{}):mt(t,c,"too few Sentinels or agents are reachable for an election")}function MO(t,e,n){let{now:r,plan:s}=t,{current:o}=e,{since:i,request:a,cause:d}=o,c=y=>r-
     i<bl?ht(e,y,{own:20,servers:20,sentinels:20}):mt(t,e,y),l=C(t),u=P(l,i);if(!l||!u)return c("the master does not reply");if(a&&o.elections===0){let y=L(t,i);if(y.
     answered<O(s.sentinels.length))return c("too few Sentinels reply to form a majority");if(y.master!==s.me||y.epoch!==a.epoch)return mt(t,e,"a failover or another\
-     switchover has started since the request was made")}let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&l.infoAt-S.caughtUpAt<=xg),f=Pg(t,o).map(y=>Ig(
+     switchover has started since the request was made")}let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&l.infoAt-S.caughtUpAt<=Mg),f=kg(t,o).map(y=>Pg(
     t,y,u,i,()=>p(y)));return f.includes(void 0)?{...ht({...e,current:{...o,phase:"votes",since:r}},"starting the election",{}),log:[g("switchover-started",{from:s.
-    me,reason:d})]}:c(f.join(", and ")||"there is no replica")}function Pg(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{servers:r,ordinal:s}=t.plan,
-    o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=j(t,a);return d?.skipped?2:d&&(oe(d)||wn(d)||d.disk?.isFull)?1:0};return o.toSorted((a,d)=>i(a)-i(d))}function Ig(t,e,n,r,s=o=>o.
+    me,reason:d})]}:c(f.join(", and ")||"there is no replica")}function kg(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{servers:r,ordinal:s}=t.plan,
+    o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=j(t,a);return d?.skipped?2:d&&(oe(d)||wn(d)||d.disk?.isFull)?1:0};return o.toSorted((a,d)=>i(a)-i(d))}function Pg(t,e,n,r,s=o=>o.
     offset>=n.offset){let o=`server ${e}`,i=t.servers.get(t.plan.servers[e]),a=P(i,r);if(!a||De(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} i\
     s loading data`;if(a.replicationId!==n.replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=j(t,e);if(!d)return`the agent of ${o} does\
      not reply`;let c=T(t).some(l=>l.hasCaughtUp&&l.canServe&&!oe(l));return d.disk?.hasFailed||oe(d)&&c?`the disk of ${o} has failed or stalls`:d.canServe?s(a)?void 0:
-    `${o} is more than ${xg} ms behind the master`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function xO(t,e,n){let{now:r}=t,
-    {current:s}=e,o=n===void 0?void 0:P(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Pg(t,s),c=d.find(p=>Ig(t,p,o,n)===void 0),l=d.find(p=>j(t,p)?.canServe&&
+    `${o} is more than ${Mg} ms behind the master`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function xO(t,e,n){let{now:r}=t,
+    {current:s}=e,o=n===void 0?void 0:P(C(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=kg(t,s),c=d.find(p=>Pg(t,p,o,n)===void 0),l=d.find(p=>j(t,p)?.canServe&&
     j(t,p)?.hasCaughtUp),u=d.find(p=>p===c||p===l);if(c!==void 0&&(c===u||i>=yO))return ht({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the ele\
     ction",{})}let a=s.cause==="pod-stopping"||n===void 0?hO:mO;return i<a?ht(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):mt(t,e,`the rep\
     lica did not catch up within ${a/1e3} s`)}function OO(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let w=i.elections+
@@ -1504,71 +1498,71 @@ data:
     (i.phase!=="election"||d!==(f.to??d)))return mt(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?Rl(
     y,{id:f.id,outcome:"switched",master:d,writesPausedMs:m}):ht(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function mt(t,{current:e,
     ...n},r){let o=e.pausedAt!==void 0?"aborted":"refused";if(e.request)return Rl(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,
-    r),log:[g(`switchover-${o}`,{},r)]};let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Tg(t,{...h(n,r),log:i})}function Tg(t,e,n){
+    r),log:[g(`switchover-${o}`,{},r)]};let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Ig(t,{...h(n,r),log:i})}function Ig(t,e,n){
     return{...e,memory:{...e.memory,stopping:{run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:em(t,n)}]}}function Rl(t,e){let n=[e,...t.results??[]].slice(
     0,wO),r=e.outcome==="switched"?[]:[g(`switchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function ht(t,e,n){return{...h(
-    t,e,n),again:20}}var Ss=250,kO=250,PO=500,IO=700,TO=5e3;function _g(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!r.strict||r.holdsReplies)return h(e,"fencing is off in thi\
-    s topology");let a=R(t);if(!a)return h(ca(e),"no server");if(a.role!=="master")return i.fenced?Cg(e,"no longer master"):h(ca(e),"not master");if(!n)return h(i.fenced?
-    Dg(e):ca(e),"a switchover is in progress");if(i.fenced)return CO(t,e,a);let d=_O(t,a);if(d.replicas>=r.minReplicas)return h(ca(e),"enough replicas confirm write\
+    t,e,n),again:20}}var Ss=250,kO=250,PO=500,IO=700,TO=5e3;function Tg(t,e,n){let{plan:r,now:s}=t,{fence:o,saved:i}=e;if(!r.strict||r.holdsReplies)return h(e,"fencing is off in thi\
+    s topology");let a=R(t);if(!a)return h(ca(e),"no server");if(a.role!=="master")return i.fenced?Ng(e,"no longer master"):h(ca(e),"not master");if(!n)return h(i.fenced?
+    Lg(e):ca(e),"a switchover is in progress");if(i.fenced)return CO(t,e,a);let d=_O(t,a);if(d.replicas>=r.minReplicas)return h(ca(e),"enough replicas confirm write\
     s",El);let{sentinelsRepliedAt:c}=o,l=El,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-c<Ss)return{memory:e,orders:[],
     needs:l,why:u,again:Ss-(s-c)};let p=o.unconfirmedSince??s,f=FO(t,p);return f>=O(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},saved:i},orders:[],needs:l,
     why:u,again:Ss}:s-p<kO||d.askedAt<p?{memory:{fence:{unconfirmedSince:p},saved:i},orders:[],needs:{confirmed:0,sentinels:s-p,own:Ss},why:"too few replicas confir\
-    m writes; querying the Sentinels",again:50}:{...Ng({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[g("fenced",{replying:f,sentinels:r.sentinels.length,reason:"\
-    replicas-and-sentinel-majority-unreachable"})]}}function Ng(t){return{...h(t,"isolated: writes are paused",NO),again:200}}function _O(t,e){let{confirmed:n,now:r,
+    m writes; querying the Sentinels",again:50}:{..._g({fence:{fencedAt:s},saved:{...i,fenced:!0}}),log:[g("fenced",{replying:f,sentinels:r.sentinels.length,reason:"\
+    replicas-and-sentinel-majority-unreachable"})]}}function _g(t){return{...h(t,"isolated: writes are paused",NO),again:200}}function _O(t,e){let{confirmed:n,now:r,
     confirmPendingSince:s=r}=t;if(r-s>=PO)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<F)return n;let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=yt).length;return{
     askedAt:C(t)?.infoAt??-1/0,replicas:o}}var El={confirmed:Ss,own:1e3},NO={own:200,sentinels:200};function CO(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=C(
     t)?.infoAt??o,a=n.replicas.filter(({online:m,lagMs:y})=>m&&i-y-yt>=o).length,d=Math.max(o+1,s-yt),c=L(t,d),l=c.answered===0||c.master===r.me,u=l&&a>=r.minReplicas?
-    e.fence.replicasConnectedSince??s:void 0,p=LO(t,d)>=O(r.sentinels.length),f=u!==void 0&&s-u>=TO&&!DO(t,d);return l&&p||f?Cg(e,"no longer isolated"):Ng({fence:{fencedAt:o,
-    replicasConnectedSince:u},saved:e.saved})}function Cg(t,e){return{...h(Dg(t),e,El),log:[g("fence-lifted")]}}function LO(t,e){let n=Math.max(IO,t.plan.downAfter/
-    2),r=0;for(let s of t.sentinels.values()){let o=I(s,e);(o!==void 0&&!Lg(o)&&o.heardMs<=n||!o&&De(s)&&s.askedAt>=e)&&r++}return r}function DO(t,e){return[...t.sentinels.
-    values()].some(n=>{let r=I(n,e);return r!==void 0&&Lg(r)})}function Lg({subjectivelyDown:t,objectivelyDown:e}){return t||e}function FO(t,e){let n=0;for(let{contact:r,
+    e.fence.replicasConnectedSince??s:void 0,p=LO(t,d)>=O(r.sentinels.length),f=u!==void 0&&s-u>=TO&&!DO(t,d);return l&&p||f?Ng(e,"no longer isolated"):_g({fence:{fencedAt:o,
+    replicasConnectedSince:u},saved:e.saved})}function Ng(t,e){return{...h(Lg(t),e,El),log:[g("fence-lifted")]}}function LO(t,e){let n=Math.max(IO,t.plan.downAfter/
+    2),r=0;for(let s of t.sentinels.values()){let o=I(s,e);(o!==void 0&&!Cg(o)&&o.heardMs<=n||!o&&De(s)&&s.askedAt>=e)&&r++}return r}function DO(t,e){return[...t.sentinels.
+    values()].some(n=>{let r=I(n,e);return r!==void 0&&Cg(r)})}function Cg({subjectivelyDown:t,objectivelyDown:e}){return t||e}function FO(t,e){let n=0;for(let{contact:r,
     askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function ca(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}
-    function Dg({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var jO=6e3,Fg=1e4,$O=500;function jg(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h($g,"no server");let a=Al(t,e),d=R(t),c=n!==void 0&&d?.
+    function Lg({saved:t}){return{fence:{},saved:{...t,fenced:!1}}}var jO=6e3,Dg=1e4,$O=500;function Fg(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(jg,"no server");let a=Al(t,e),d=R(t),c=n!==void 0&&d?.
     role==="master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=$O||!c&&a.pausedAt!==
     void 0;if(!d||a.pending||!u)return{...h(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"\
-    unpause",number:p}]};let m=n==="fenced"||n==="throttled"?o.downAfter+jO:Math.max(Fg,o.grace-Fg),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pau\
-    se",ms:m,drains:y,number:p}];return a.mayBePaused&&S.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:S,again:100}}var $g={mayBePaused:!1};
+    unpause",number:p}]};let m=n==="fenced"||n==="throttled"?o.downAfter+jO:Math.max(Dg,o.grace-Dg),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pau\
+    se",ms:m,drains:y,number:p}];return a.mayBePaused&&S.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:S,again:100}}var jg={mayBePaused:!1};
     function Al({results:t,now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.
-    pausedAt??e}:$g}var WO=700;function Wg(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<Zr)return UO(t,r===e.offset?e:{...e,offset:r});
+    pausedAt??e}:jg}var WO=700;function $g(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<Zr)return UO(t,r===e.offset?e:{...e,offset:r});
     let i=Math.max(e.behindUntil??n,n)-o,a=o<0?s.run:e.sentinelRun,d={...e,offset:r,step:{ms:o,at:n},behindUntil:i,sentinelRun:a};return{...h(d,"the clock has stepp\
     ed"),log:[g("clock-stepped",{aheadMs:o})],again:1}}function UO({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return h(n,"the clock is steady");
     let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=WO?{...h({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:h(
-    n,o)}function Ug({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var xl=6e4,BO=500,HO=1e4,Ml=50,VO=20;function Vg(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the\
-     server is not listening");let a=qO(t,n,r);if(a!==void 0)return Bg(t,e,{reason:a});if(o-(t.busySince??o)>=HO&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,
+    n,o)}function Wg({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var xl=6e4,BO=500,HO=1e4,Ml=50,VO=20;function Hg(t,e,n,r={}){let{plan:s,now:o}=t,i=C(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the\
+     server is not listening");let a=qO(t,n,r);if(a!==void 0)return Ug(t,e,{reason:a});if(o-(t.busySince??o)>=HO&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,
     scriptKilledAt:o},"killing the script"),orders:[{do:"kill-script"}]};let{confirmPendingSince:d}=t,{answeredAt:c=Number.NEGATIVE_INFINITY}=i,u=d!==void 0&&d>c?o-
     d:0;if(i.pendingSince===void 0)return h(e,"the server replies",u>=150?{own:100}:{});let p=o-i.pendingSince,f=p>=BO?Math.max(p,u):p,m=Math.max(xl,r.isStopping?s.
     grace:0),S=s.strict&&!s.holdsReplies&&n&&!Kn(t,r.own)?s.maxLag:m,w={orders:[],needs:{},why:"waiting for the server's reply",again:Ml};if(f<S-2*Ml)return{...w,memory:e};
-    let A=YO(t,e),b={...e,runs:A};return f<S||o-A.since<Ml?{...w,memory:b}:Bg(t,b,{silentMs:Math.round(f),limitMs:S,reason:"unresponsive"})}function qO(t,e,{own:n,isUnloaded:r,
+    let A=YO(t,e),b={...e,runs:A};return f<S||o-A.since<Ml?{...w,memory:b}:Ug(t,b,{silentMs:Math.round(f),limitMs:S,reason:"unresponsive"})}function qO(t,e,{own:n,isUnloaded:r,
     hasLostFile:s,needsRepair:o}){let{plan:i,now:a,server:d,busySince:c,divergedRun:l}=t;return n?.server==="recovering"?"record-lost":bt(t)?.isStaged?"recovering-f\
     rom-a-copy":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:Je(t)&&R(t)?.master===i.me?"full-sync-failed":l&&l===d.run&&R(t)?.linkUp?"re\
     plica-was-writable":o?"commands-skipped":e&&GO(t,n)?"replaced-while-unresponsive":c===void 0||!i.strict||!e?void 0:Pn(t)?T(t).length+1<O(i.servers.length)&&!i.holdsReplies&&
     a-c>=i.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function GO(t,e){let{plan:n,now:r,server:s}=t;return!n.strict||n.holdsReplies||!e||e.ballot.epoch<=
-    e.term.epoch?!1:C(t)?.answeredAt===void 0&&r-s.since>=n.maxLag/2}function Bg({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<5e3?{...h(e,"the server was k\
+    e.term.epoch?!1:C(t)?.answeredAt===void 0&&r-s.since>=n.maxLag/2}function Ug({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<5e3?{...h(e,"the server was k\
     illed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}function YO({now:t,realNow:e},{runs:n}){let r=e-
-    t;return n!==void 0&&r-n.stalledMs<VO?n:{since:t,stalledMs:r}}var Hg=8e3,KO=20;function qg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<
-    r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<KO?i.everyMs:Hg};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentine\
+    t;return n!==void 0&&r-n.stalledMs<VO?n:{since:t,stalledMs:r}}var Bg=8e3,KO=20;function Vg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<
+    r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<KO?i.everyMs:Bg};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentine\
     l is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.percent<Fs){let l={everyMs:Ol,seenAt:n.at,normalSamples:a+1};return h(l,"CPU usage i\
     s normal",d)}if(!i.isBusy){let l={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return h(l,"CPU usage is high; the Sentinel may be in a busy loop",d)}let c=Math.min(
-    Hg,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("se\
-    ntinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Ol=1e3;var XO=5e3,zO=6e4;function Gg(t,e){let{incarnation:n,now:r}=t,s=R(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(rr,"no active server");if(n.isSaving)return h(
+    Bg,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("se\
+    ntinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Ol=1e3;var XO=5e3,zO=6e4;function qg(t,e){let{incarnation:n,now:r}=t,s=R(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(rr,"no active server");if(n.isSaving)return h(
     e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return H(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return h(
     rr,"the master has an ID for its data set");let c=e.askingSince??r,l=Ge(t).map(i).find(Boolean),u=Ge(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<XO?h({askingSince:c},
     "asking",we):{...B({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:rr}}if(!s.linkUp)return h(rr,"no link to a master");let{checked:a}=e;if(a?.master===
     s.master&&r-a.at<zO)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(rr,"querying the master",we);if(d!==o.id){let c=n.peers.
     get(s.master)?.record,l=c?.phase==="active"?lt([o,c]):o.writer;return{...B({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:rr}}return h({checked:{master:s.
     master,at:r}},"the ID of the data set is current")}var rr={};var QO="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
-    er site is gone for good",JO="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Yg(t){
-    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!M(t)?!0:z(t).some(({ballot:o})=>!o.isWritable)}function Kg(t){
+    er site is gone for good",JO="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Gg(t){
+    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!M(t)?!0:z(t).some(({ballot:o})=>!o.isWritable)}function Yg(t){
     let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",we);if(!e||e.phase==="new"||n)return r;let s=ZO(t,e),o=lt([e,...s]);if(!o||o===e.
     writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===Kt(e)||a&&H(d)?{...B({...e,writer:o},i),log:[]}:a?B(ll(t,e,d),i):
     B(kl(e,o),i)}function ZO(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
-    d=s?.term.master??-1,l=z(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Xg(t){
+    d=s?.term.master??-1,l=z(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Kg(t){
     let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!e0(t,a.record)),s=lt([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Kt(a)||s.role==="active"&&(a.writer?.
     term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function e0({plan:t,epochRecord:e,isSavingRecord:n},r){
-    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function zg(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
+    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function Xg(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
     !Sn(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!M(t))return;if(!n.isSite)return{...h(e,QO),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
-    if(!(o>=r.since)&&!Ge(t).some(i=>P(t.servers.get(i),s-F)))return{...h(e,JO,{servers:200}),again:100}}function Qg(t){return t.order==="writer"||t.order==="allow-\
-    start"}function Jg(t,e){return!(e.order==="writer"&&!Sn(e.writer))&&!t.observed.incarnation.isSite?U(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
+    if(!(o>=r.since)&&!Ge(t).some(i=>P(t.servers.get(i),s-F)))return{...h(e,JO,{servers:200}),again:100}}function zg(t){return t.order==="writer"||t.order==="allow-\
+    start"}function Qg(t,e){return!(e.order==="writer"&&!Sn(e.writer))&&!t.observed.incarnation.isSite?U(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
     ter"?t0(t,e):U(e)}function t0(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(lm(s,r.writer))return U(e);if(!um(s,r.writer))return U(e,"The role of t\
     he topology was changed by another request.");if(H(r)&&o!=="fenced")return U(e,Jo);let i=d=>({...B(d,`role-${o}`),memory:{}});if(r.phase==="active")return o==="\
     standby"?U(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:kl(r,s));let a=Sn(s)?n.isHead:o!=="active";return r.phase!=="re\
@@ -1577,7 +1571,7 @@ data:
     s);if(!(i?.master===o&&!i.loading))return r.command?ft(r,"detaching from the bridge"):!i||i.loading?et(t,e,"The head is not running, or is loading its data."):En(
     t,a=>({do:"set-feeder",number:a}))}function kl({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
     phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function vs({epochRecord:t},e){let n=e.writer&&pm(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
-    epoch,writer:n}}var r0=4e3,tS="The head has no link to the feeder (the process that imports data).";function nS(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    epoch,writer:n}}var r0=4e3,eS="The head has no link to the feeder (the process that imports data).";function tS(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
     return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=r0;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
     i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?U(i):{...h({},"promoting",{nearest:10}),
     again:100}}if(i.order==="restore"&&H(s)&&i.id===s.load?.replaces?.id)return U(i);if(!t.isHead&&An(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
@@ -1590,29 +1584,29 @@ data:
     "complete"&&a.length>i.length/2)return"Most servers do not reply, so the topology may already have been promoted.";if(H(e))return n.order==="attach"&&!n.discard?
     Jo:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
     ndby, and only the other site's data set.";if(n.order==="promote"&&Sc(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${Sc(s)}.`}function i0(t,e){
-    if(Qg(e))return Jg(t,e);switch(e.order){case"attach":return a0(t,e);case"record":return d0(t,e);case"promote":return c0(t,e);case"restore":return sg(t,e);case"r\
-    eplace":return lg(t,e)}}function a0(t,e){let{record:n}=t;if(Sn(n.writer)&&!H(n))return Zg(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
+    if(zg(e))return Qg(t,e);switch(e.order){case"attach":return a0(t,e);case"record":return d0(t,e);case"promote":return c0(t,e);case"restore":return rg(t,e);case"r\
+    eplace":return cg(t,e)}}function a0(t,e){let{record:n}=t;if(Sn(n.writer)&&!H(n))return Jg(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
     if(o.source!==r)return U(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
-    state!=="loading"||o.source!==r)return iS(n,{source:r,state:"loading"});return rS(t,e)??Zg(t,e)}function rS(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
+    state!=="loading"||o.source!==r)return oS(n,{source:r,state:"loading"});return nS(t,e)??Jg(t,e)}function nS(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
     state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Ge(n).filter(u=>!o.has(u)),a=P(C(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
     a.replicas.some(p=>p.address===u),c=Ge(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!H(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
-    indexOf(c);return et(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function Zg(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
+    indexOf(c);return et(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function Jg(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
     command){let d=P(C(n),t.receivedAt);return!d||d.loading?et(t,e,"The head is not running, or is loading its files."):En(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
     number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?U(e,"The head did not accept REPLICAOF."):i==="done"&&Yt(n,P(C(n),r.command.sentAt))?
-    U(e):ft(r,"attaching")}function d0(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(oS(r,e.load))===JSON.stringify(r))return rS(t,e)??U(e);if(e.load.
-    state==="complete"&&r.load?.state!=="complete"){let o=P(C(n),s);if(!o||!Pl(o))return et(t,e,tS)}return iS(r,e.load)}function c0(t,e){let{observed:n,record:r,memory:s,
-    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let l=P(C(n),o),u=l&&Pl(l)?eS(n,l,e.offset,o):tS;if(u)return et(
+    U(e):ft(r,"attaching")}function d0(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(sS(r,e.load))===JSON.stringify(r))return nS(t,e)??U(e);if(e.load.
+    state==="complete"&&r.load?.state!=="complete"){let o=P(C(n),s);if(!o||!Pl(o))return et(t,e,eS)}return oS(r,e.load)}function c0(t,e){let{observed:n,record:r,memory:s,
+    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let l=P(C(n),o),u=l&&Pl(l)?Zg(n,l,e.offset,o):eS;if(u)return et(
     t,e,u);let p=aa(l?.keys??0,hl(r));return p?U(e,p):En(t,f=>({do:"set-feeder",number:f}))}let i=P(C(n),s.command.sentAt);if(!i||Yt(n,i))return ft(s,"detaching fro\
-    m the feeder");let a=eS(n,i,e.offset,o);if(a)return U(e,a);let d=ag(n,r.load,sS(n,i,e.offset,o)),c=vs(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
-    eder-request"),memory:s}}function eS(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=sS(t,e,n,
-    r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function sS(t,e,n,r){return Ge(t).filter(
+    m the feeder");let a=Zg(n,i,e.offset,o);if(a)return U(e,a);let d=ig(n,r.load,rS(n,i,e.offset,o)),c=vs(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
+    eder-request"),memory:s}}function Zg(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=rS(t,e,n,
+    r),[a]=i;if(!(a===void 0||H(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function rS(t,e,n,r){return Ge(t).filter(
     o=>{let i=P(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!Pl(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function Pl({
-    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function oS(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function iS(t,e){let n=[g("load",{state:e.state,
-    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:oS(t,e)}],needs:{},why:"saving",log:n}}var l0=3e4;function aS(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Yg(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",og(c));let l=Xg(ig(c)),u=()=>r.hasOrdered("save-incarnation")?u0(l):l;r.hasOrdered("save-\
-    incarnation")||r.add("leader-record",rg(c)),a&&r.add("writer",Kg(u())),o?.phase==="promoting"?r.add("promotion",m0(u(),o)):o?.phase!=="active"&&r.add("phase",eg(
-    u()));let p=r.add("feeder-order",nS(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",h0(u(),o)),{feederOrder:p,
-    feederLostAt:r.add("feeder",p0(l,e.feederLostAt))})}function dS(t){let{incarnation:e}=t;return!e||!ul({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
+    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function sS(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function oS(t,e){let n=[g("load",{state:e.state,
+    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:sS(t,e)}],needs:{},why:"saving",log:n}}var l0=3e4;function iS(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Gg(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",sg(c));let l=Kg(og(c)),u=()=>r.hasOrdered("save-incarnation")?u0(l):l;r.hasOrdered("save-\
+    incarnation")||r.add("leader-record",ng(c)),a&&r.add("writer",Yg(u())),o?.phase==="promoting"?r.add("promotion",m0(u(),o)):o?.phase!=="active"&&r.add("phase",Zy(
+    u()));let p=r.add("feeder-order",tS(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",h0(u(),o)),{feederOrder:p,
+    feederLostAt:r.add("feeder",p0(l,e.feederLostAt))})}function aS(t){let{incarnation:e}=t;return!e||!ul({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
     pl(t)}function u0(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function p0(t,e=t.now){let n=R(t);if(!t.isHead||!Yt(t,n)||n?.linkUp||n?.syncing||t.
     incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<l0)return h(e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-l\
     ost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var f0=500;function m0(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"wa\
@@ -1624,76 +1618,76 @@ data:
     {order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (the process that imports data).")]};if(!t.isHead||!s||s.loading)return o;
     if(Yt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,isPending:void 0};return B(vs(t,{...e,writer:i}),"manual-promot\
     ion")}function Il(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;let s=r?.term??z(t).find(({isLeading:i})=>i)?.term,o=D(t,s?.
-    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var y0=3e3,g0={own:20,servers:250},cS={own:250,servers:250};function lS(t,e,n){let{plan:r,now:s}=t,o=R(t);if(!r.flowControl)return h(void 0,"flow control is off\
+    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var y0=3e3,g0={own:20,servers:250},dS={own:250,servers:250};function cS(t,e,n){let{plan:r,now:s}=t,o=R(t);if(!r.flowControl)return h(void 0,"flow control is off\
      in this topology");if(o?.role!=="master")return h(void 0,"not master");let i=r.maxLag/2,a=na(n,r),d=a&&S0(a,e?i/2:i)?s:e?.slowAt;if(d===void 0)return h(void 0,
-    "the replicas keep up");if(s-d>=y0)return{...h(void 0,"no replica is slow"),log:[g("flow-control-ended")]};if(!a)return h(e,"too few replicas acknowledge",cS);let{
+    "the replicas keep up");if(s-d>=y0)return{...h(void 0,"no replica is slow"),log:[g("flow-control-ended")]};if(!a)return h(e,"too few replicas acknowledge",dS);let{
     offset:c,lagMs:l}=a,u=e?.progress??[],p=u.at(-1)?.offset===c?u:[...u,{offset:c,at:s}],f=p.filter((S,w)=>(p[w+1]?.at??s)>s-i),m=c-(f[0]?.offset??c),y=l>r.maxLag||
-    l>0&&o.offset-c>m;return{...h({pausesWrites:y,slowAt:d,progress:f},"slowing the writers",y?cS:g0),log:e?[]:[g("flow-control-started",{lagMs:Math.round(l),limitMs:r.
-    maxLag})]}}function S0({isSlow:t,isLoading:e,isLagging:n,lagMs:r},s){return t&&r>=s||e&&n}var v0=100,fS=200,uS=50,w0=1e4,b0=2,R0=.7,pS=2500;function mS(t,e,n,r=!1){let s=R(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
-    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:fS})}return s.role==="master"?E0(t,e,s,n):x0(t,e,s,r&&!t.plan.strict)}function E0(t,{
-    maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=hS(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
+    l>0&&o.offset-c>m;return{...h({pausesWrites:y,slowAt:d,progress:f},"slowing the writers",y?dS:g0),log:e?[]:[g("flow-control-started",{lagMs:Math.round(l),limitMs:r.
+    maxLag})]}}function S0({isSlow:t,isLoading:e,isLagging:n,lagMs:r},s){return t&&r>=s||e&&n}var v0=100,pS=200,lS=50,w0=1e4,b0=2,R0=.7,uS=2500;function fS(t,e,n,r=!1){let s=R(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
+    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:pS})}return s.role==="master"?E0(t,e,s,n):x0(t,e,s,r&&!t.plan.strict)}function E0(t,{
+    maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=mS(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
     rity",{value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master",l=!1;if(t.plan.persistent&&s!==void 0){let m=s,
     y=d&&Ie(t)-d.at>=1e3*R0,S=r.replicas.filter(({online:k})=>k).map(({address:k})=>k),w=T(t).flatMap(({aofId:k})=>k??[]),A=[Mo(t),...w,...S],b=d?.files.length!==A.
     length||A.some(k=>!d?.files.includes(k)),E=d&&t.now-d.at>=w0,_=!d||d.epoch!==m||b||y&&r.changes!==d.changes||E,G=d?.epoch!==m||r.offset>d.offset;_&&G&&S.length>=
     t.plan.minReplicas?(i.push({do:"mark",epoch:m,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:m,offset:r.offset,changes:r.changes+b0,files:A,at:t.now},c=
     "master, position mark written"):l=w.some(k=>!d?.files.includes(k))}let u={maintenance:{role:"master",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
-    p=M0(t)?uS:1e3,f=l||d?.epoch!==s&&A0(t,s)?uS:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function A0(t,e){let{persistent:n,minReplicas:r}=t.
+    p=M0(t)?lS:1e3,f=l||d?.epoch!==s&&A0(t,s)?lS:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function A0(t,e){let{persistent:n,minReplicas:r}=t.
     plan;return!n||e===void 0?!1:T(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function M0({now:t,plan:e,sentinels:n}){let r=I(n.get(e.nearest),
-    t-pS);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=I(s,t-pS);return o!==void 0&&o.epoch<r.epoch})}function x0(t,{maintenance:e,saved:n},r,s){let o=[],
-    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:fS,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!en(r,t.plan.me),p=Gr(t,n.restart)&&!l?
-    {...r,isOnDisk:!0}:r,{orders:f,holds:m}=hS(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&Ie(t)-(c??-1/0)>=
+    t-uS);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=I(s,t-uS);return o!==void 0&&o.epoch<r.epoch})}function x0(t,{maintenance:e,saved:n},r,s){let o=[],
+    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:pS,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!en(r,t.plan.me),p=Gr(t,n.restart)&&!l?
+    {...r,isOnDisk:!0}:r,{orders:f,holds:m}=mS(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&Ie(t)-(c??-1/0)>=
     1e3/2){let[w,A]=s?[0,"lagging"]:[v0,"in-sync"];f.push({do:"set-priority",value:w}),o.push(g("priority",{value:w,reason:A})),c=t.now}return{memory:{maintenance:{
-    role:"replica",file:m,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function hS({
+    role:"replica",file:m,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function mS({
     persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"\
     set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:[
-    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var O0=3,Tl=1200,k0=4e3,P0=6e4,I0=h({},"no sync is failing");function yS(t,e,n){let{now:r,plan:s}=t,o=R(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
+    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var O0=3,Tl=1200,k0=4e3,P0=6e4,I0=h({},"no sync is failing");function hS(t,e,n){let{now:r,plan:s}=t,o=R(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
     o.linkUp||n.isLeading)return I0;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
     if(r<(d.heldUntil??r))return h(d,"waiting before the next full sync");if(o.master===s.me)return h({...d,heldUntil:void 0},"the server has no master");let{tryingSince:c=r,
     wasSyncing:l=!1}=d,u=l&&!o.syncing,p=(d.failures??0)+Number(u),f=a?!o.syncing&&(u||r-c>=Tl):u&&p>O0,m=P(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
     S=(m??0)-(y??0);if(!f&&S<=(d.delayMs?1:s.servers.length+1)){let w={...d,tryingSince:c,failures:p,syncsBefore:y,wasSyncing:o.syncing,heldUntil:void 0};return h(w,
     "trying to sync",r-c>=Tl?{servers:1e3}:void 0)}return T0(t,{...d,failures:p})}function T0({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(P0,
     n.delayMs?2*n.delayMs:k0),a=t+i+e.ordinal*Tl;return{...h({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[g("full-sync-dela\
-    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var gS=50,SS=500,_0=3e3;function vS(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=D(t,n.master);if(c===void 0||d<r.epoch||o||
+    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var yS=50,gS=500,_0=3e3;function SS(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=D(t,n.master);if(c===void 0||d<r.epoch||o||
     !n.isWritable||!M(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=z(t).
-    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<gS)return{...h(l,"waiting for the replicas to join"),again:u+gS-i}}else{let m=(p??u)+
-    SS,y=!1;for(let S of t.sentinels.values())y||=(I(S,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
-    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function wS(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
-    s.ordinal)return _l;if(R(t)?.role!=="master"){for(let y of i.values())if(I(y,o-SS)?.failoverInProgress)return{..._l,needs:{own:50}};return _l}let{since:a,number:d}=e,
+    filter(y=>y.term.epoch===d).length;if(!a.holdsReplies&&m<a.minReplicas&&i-u<yS)return{...h(l,"waiting for the replicas to join"),again:u+yS-i}}else{let m=(p??u)+
+    gS,y=!1;for(let S of t.sentinels.values())y||=(I(S,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"\
+    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function vS(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
+    s.ordinal)return _l;if(R(t)?.role!=="master"){for(let y of i.values())if(I(y,o-gS)?.failoverInProgress)return{..._l,needs:{own:50}};return _l}let{since:a,number:d}=e,
     c={allReplicas:100};if(a===void 0){let y={since:o,number:r()};return{...h(y,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:y.number}]}}if(d===
     void 0||o-a>_0)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:S})=>l.filter(w=>w.leader===
     y&&w.epoch===S).length>=O(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
     me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=u;return{...h({since:a},"announced the promotion",{sentinels:0}),
     orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:D(t,n.master)})]}}var _l=h({},"no promotion by a Sen\
-    tinel");var la=2e9;function ws({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function bS(t){let{incarnation:e,plan:n,sentinel:r,
+    tinel");var la=2e9;function ws({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function wS(t){let{incarnation:e,plan:n,sentinel:r,
     sentinels:s}=t;if(!ws(t)&&e?.record?.phase!=="promoting")return!1;let o=I(s.get(n.nearest),r.since);return o===void 0||o.downAfter===la}function ua(t){if(!ws(t))
     return!1;let{now:e,plan:n,sentinel:r,sentinels:s}=t,o=e-F;return n.hasSentinel&&r.state!=="absent"&&!I(s.get(n.nearest),o)||L(t,o).answered<O(n.sentinels.length)}
-    function RS(t,{downAfter:e}){return t.downAfter===la&&t.monitorsReplica===!0&&t.heardMs<e}var ES=6e4,N0=400,C0=1e3,L0=500;function AS({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-C0,Math.floor(r/2))}function MS(t,e,n){let{plan:r,now:s,
-    sentinel:o}=t,i=t.sentinels.get(r.nearest),a=I(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(RS(a,r)&&!n.isNodeLost)
+    function bS(t,{downAfter:e}){return t.downAfter===la&&t.monitorsReplica===!0&&t.heardMs<e}var RS=6e4,N0=400,C0=1e3,L0=500;function ES({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-C0,Math.floor(r/2))}function AS(t,e,n){let{plan:r,now:s,
+    sentinel:o}=t,i=t.sentinels.get(r.nearest),a=I(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(bS(a,r)&&!n.isNodeLost)
     return{...h(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=D0(t,e.busyAt,n,a.master,i.viewAt-a.heardMs),
-    l=n.isPatient||d!==void 0?ES:r.downAfter,u=n.isNodeLost?N0:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is set");let{orderedAt:f=-1/0}=e,
+    l=n.isPatient||d!==void 0?RS:r.downAfter,u=n.isNodeLost?N0:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is set");let{orderedAt:f=-1/0}=e,
     m=p&&e.isConfirmed||a.downAfter===u&&i.viewAt>=f,y=!m&&(!p||i.viewAt>=f&&s-f>=L0);return{memory:{ms:u,run:o.run,isConfirmed:m,busyAt:d,orderedAt:y?s:f},orders:y?
     [{do:"set-down-after",ms:u}]:[],needs:{nearest:200},why:`setting down-after to ${u} ms`,log:c}}function D0(t,e,{isMaster:n,own:r},s,o){let{now:i,plan:a,busySince:d}=t,
     c=d===void 0?"running":Pn(t)?"busy":"unresponsive",l=n?c:j(t,a.servers.indexOf(s))?.server,p=((n?r?.server:l)==="unresponsive"||e!==void 0)&&Kn(t,r);if(l==="bus\
-    y"||p){let f=g("busy",{downAfterMs:ES,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===void 0?{}:l!=="running"?{log:[g(
+    y"||p){let f=g("busy",{downAfterMs:RS,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===void 0?{}:l!=="running"?{log:[g(
     "busy-timeout")]}:o<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var pa={"read-only":"useless","master-isolated":"useless",unresponsive:"useless","failover-stuck":"useless","monitor-removed":"useless","clock-stepped":"blind",
     "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},F0=Object.keys(
-    pa),j0=3,$0=6e5,W0=25e3,xS={sentinels:1e3},OS={sentinels:250,claims:250};function kS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
+    pa),j0=3,$0=6e5,W0=25e3,MS={sentinels:1e3},xS={sentinels:250,claims:250};function OS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
     return h(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=$0&&(i={...i,restarts:0}),
     r-(i.killedAt??-1/0)<5e3)return h(i,"the local Sentinel was killed");let a=U0(t,n);return a?pa[a]==="useless"?Nl(t,i,a):i.restarts>=j0?Rs(i,`${a}: waiting until\
      the local Sentinel has run for 10 min`):pa[a]==="blind"&&B0(t)?Nl(t,i,a):H0(t,i,a):Rs({...i,missing:void 0},"the local Sentinel needs no restart")}function U0({
     restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return F0.find(s=>n.includes(s)||r.some(
     o=>o.reason===s))}function B0({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&I(n.get(r),t-F)?.subjectivelyDown)}function H0(t,e,n){let{now:r,
     plan:s}=t,o=pa[n]!=="working",i=s.sentinels.filter(l=>!V0(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
-    a.since>=W0;return i.length>0&&!(o&&c)?Rs(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,xS):!o&&!c?Rs(d,`${n}: waiting until all Sentinels have been \
-    healthy for 25 s`,xS):q0(t,d,n)}function V0({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return bs(o,t)||o?.contact==="untrusted";let i=bs(o,t)?o?.view:void 0;
+    a.since>=W0;return i.length>0&&!(o&&c)?Rs(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,MS):!o&&!c?Rs(d,`${n}: waiting until all Sentinels have been \
+    healthy for 25 s`,MS):q0(t,d,n)}function V0({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return bs(o,t)||o?.contact==="untrusted";let i=bs(o,t)?o?.view:void 0;
     return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function q0(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
     indexOf(s.nearest)).find(f=>{let m=o.get(f);return m?.contact==="untrusted"||bs(m,r)&&m?.claim?.isHeld});if(i)return Rs(e,`${n}: the Sentinel at ${i} restarts f\
-    irst`,OS);let a=f=>h({...e,claim:f},`${n}: claiming the next restart`,OS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
+    irst`,xS);let a=f=>h({...e,claim:f},`${n}: claiming the next restart`,xS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
     get(s.nearest);if(bs(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:l=r}=d,u=f=>f.claim?.isHeld===!1&&f.
     claim.at>l;return[...o.values()].every(f=>f===c||!bs(f,r)||u(f)&&f.viewAt>l)?Nl(t,e,n):a({...d,shownAt:l})}function bs(t,e){return t?.contact==="answered"&&!Z(t,
     e)}function Rs(t,e,n){return t.claim?{...h({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:h(t,e,n)}function Nl({now:t},e,n){let r=e.restarts+ +(e.
     killedAt===void 0&&n!=="read-only");return{...h({...e,restarts:r,killedAt:t},`${n}: killing the local Sentinel`),orders:[{do:"end-sentinel",reason:n}],log:[g("s\
-    entinel-killed",{reason:n})]}}var G0=1e4,Y0=3e3;function PS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?_S(t,e):K0(t,e):h(e,"no Sentinel in this pod")}function IS({
+    entinel-killed",{reason:n})]}}var G0=1e4,Y0=3e3;function kS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?TS(t,e):K0(t,e):h(e,"no Sentinel in this pod")}function PS({
     now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=xl}function K0(t,e){let{now:n,plan:r,sentinel:s,
     sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=I(i,Math.max(s.since,n-2500));if(s.state!=="running"||!a)return h(e,"the local Sentinel does not reply yet",{nearest:200});
     let d=!!(o.hadData||e.sentinel.hadDataRecorded),c=d?{nearest:e.saved.patient?300:1e3}:{nearest:300,replicas:1e3},l={sentinel:e.sentinel,saved:e.saved,why:"the l\
@@ -1705,10 +1699,10 @@ data:
     r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function z0(t,e){let{masterRepliesSince:n,
     reconnectAfter:r=Y0}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("senti\
     nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function Q0({servers:t,now:e},n){let r=t.
-    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var J0=1e4,Z0=500;function TS(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
-    return ws(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?_S(t,e):h(e,"a cutover is pending"),needs:ua(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
-    h(e,"no Sentinel runs while the topology is read-only")}function _S(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
-    s>=t.sentinel.since&&n-s<5e3?{...h(e,"start requested"),again:100}:r.master!==void 0?NS(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
+    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var J0=1e4,Z0=500;function IS(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
+    return ws(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?TS(t,e):h(e,"a cutover is pending"),needs:ua(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
+    h(e,"no Sentinel runs while the topology is read-only")}function TS(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
+    s>=t.sentinel.since&&n-s<5e3?{...h(e,"start requested"),again:100}:r.master!==void 0?_S(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
     ek(t,fa(e,{adoptingSince:o,startedAt:void 0}),o)}function ek(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=sk(t,i?
     a:o??n);if(d.asking!==void 0)return i?Cl(e):Ll(e,`querying ${d.asking}`,{sentinels:200});let c=L(t,i?a:o??a,s.nearest),l=c.answered===0?nk(d):void 0;if(l!==void 0)
     return Ll(e,l,{sentinels:500});let u=tk(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(p||d.someUnreached);if(f&&i)return Cl(fa(e,{adopted:u,
@@ -1716,16 +1710,16 @@ data:
     {seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return rk(t,fa(e,ok),u,c.answered)}function tk(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
     epoch:n}:t}function nk({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
     ach other's certificates":void 0}function rk(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
-    currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return NS(t,e,n?.master??o.servers[0],a,
+    currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return _S(t,e,n?.master??o.servers[0],a,
     d)}function fa(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function Ll(t,e,n){return{...h(t,e,n),again:100}}function Cl(t){return Ll(t,"delaying the start, \
     so that this Sentinel cannot vote twice in one election",{sentinels:Z0})}function sk(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
     plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=I(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(Z(
     s,t.now))n.someUnreached=!0;else if(De(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
-    sed"||s.askedAt<e)return{...n,asking:r}}return n}var ok={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function NS(t,e,n,r,s){let o=t.sentinelState.
+    sed"||s.askedAt<e)return{...n,asking:r}}return n}var ok={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function _S(t,e,n,r,s){let o=t.sentinelState.
     hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r,d=ws(t)&&{downAfter:la};return{memory:{sentinel:{...e.sentinel,startedAt:t.
     now,graceSince:void 0},saved:{...e.saved,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i,...d}],needs:{},why:"star\
-    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var ik=4e3;function CS({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.strict||!t.hasSentinel||!o?.isLeading)return;let i=I(r.get(t.nearest),Math.max(n.since,e-
-    F));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function LS({now:t},e){return e!==void 0&&t-e>=ik}var ak=1e3,ma=3e4,dk=8,ha=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=ck();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
+    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var ik=4e3;function NS({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.strict||!t.hasSentinel||!o?.isLeading)return;let i=I(r.get(t.nearest),Math.max(n.since,e-
+    F));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function CS({now:t},e){return e!==void 0&&t-e>=ik}var ak=1e3,ma=3e4,dk=8,ha=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=ck();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
     for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.needs[o];i!==void 0&&
     (a===void 0||i<a)&&(this.needs[o]=i)}return this.why.set(e,n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.again),n.memory}hasOrdered(e){return this.
     orders.some(n=>n.do===e)}reasonOf(e){return this.why.get(e)}logWaiting(e,n,r){if(r===void 0)return n.reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,
@@ -1736,37 +1730,37 @@ data:
     confirmed:void 0,heartbeat:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function Dl(t={}){return{saved:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:ze,role:{}},failover:{},switchover:{},announcement:{},
     sentinelPromotion:{},start:{},maintenance:{},lag:ps,throttle:void 0,failoverReadiness:{},pause:{mayBePaused:t.paused??!1},fence:{},nodeLoss:{},clientRedirect:{},
     hang:{},disk:{samples:[]},slowMaster:{},suspicion:void 0,rejections:{rejectedAt:t.hasSkipped?0:void 0},syncBackoff:{},clockStep:{},sentinel:{hadDataRecorded:!1},
-    sentinelRestart:{restarts:0},downAfter:{},busyLoop:{everyMs:Ol,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function DS(t,e){let n=new ha(e.numbers),r={...e};r.receiving=aS(t,r.receiving,r.member.report,n);let s=dS(t);if(!s){t.plan.hasServer&&(lk(t,r,n),uk(t,r,n),fk(t,
-    r,n),mk(t,r,n)),yk(t,r,n);let i=kS(t,r.sentinelRestart,gk(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",Wg(t,r.clockStep));
+    sentinelRestart:{restarts:0},downAfter:{},busyLoop:{everyMs:Ol,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function LS(t,e){let n=new ha(e.numbers),r={...e};r.receiving=iS(t,r.receiving,r.member.report,n);let s=aS(t);if(!s){t.plan.hasServer&&(lk(t,r,n),uk(t,r,n),fk(t,
+    r,n),mk(t,r,n)),yk(t,r,n);let i=OS(t,r.sentinelRestart,gk(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",$g(t,r.clockStep));
     let o=s?n.reasonOf("phase"):Sk(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function lk(t,e,n){let{throttled:r=!1}=e.
-    saved;e.lag=n.add("lag",Ly(t,e.lag,r)),e.throttle=n.add("flow-control",lS(t,e.throttle,e.lag));let s=e.throttle!==void 0;s!==r&&R(t)&&(e.saved={...e.saved,throttled:s});
-    let o=Hm(t,e.rejections,e.member.report,e.lag);e.rejections=n.add("rejected-commands",o);let i=e.rejections.rejectedAt!==void 0||void 0;i!==e.saved.hasSkipped&&
-    (e.saved={...e.saved,hasSkipped:i});let a=Zy(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",a)}function uk(t,e,n){let{report:r}=e.member;
-    e.disk=n.add("disk",$m(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",Eg(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",Py(t,e.suspicion,r)),e.syncBackoff=
-    n.add("sync-backoff",yS(t,e.syncBackoff,r))}function pk(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
-    n.epoch,...qm(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function fk(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=Al(t,e.pause);let{pausedAt:o}=e.
-    pause;e.nodeLoss=n.add("node-loss",bg(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,isFenced:e.saved.fenced,hasVotes:i,cannotSync:e.
-    syncBackoff.delayMs!==void 0,fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",Og(t,e.switchover,a));let d=gg(t,e.member);
-    if(d&&s){let w={member:d,own:s,switchover:kg(e.switchover,s),isNodeLost:da(e.nodeLoss)},{failover:A,ballot:b,choice:E}=n.add("failover",Gy(t,e.failover,w,n));e.
+    saved;e.lag=n.add("lag",Cy(t,e.lag,r)),e.throttle=n.add("flow-control",cS(t,e.throttle,e.lag));let s=e.throttle!==void 0;s!==r&&R(t)&&(e.saved={...e.saved,throttled:s});
+    let o=Bm(t,e.rejections,e.member.report,e.lag);e.rejections=n.add("rejected-commands",o);let i=e.rejections.rejectedAt!==void 0||void 0;i!==e.saved.hasSkipped&&
+    (e.saved={...e.saved,hasSkipped:i});let a=Jy(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",a)}function uk(t,e,n){let{report:r}=e.member;
+    e.disk=n.add("disk",jm(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",Rg(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",ky(t,e.suspicion,r)),e.syncBackoff=
+    n.add("sync-backoff",hS(t,e.syncBackoff,r))}function pk(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
+    n.epoch,...Vm(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function fk(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=Al(t,e.pause);let{pausedAt:o}=e.
+    pause;e.nodeLoss=n.add("node-loss",wg(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,isFenced:e.saved.fenced,hasVotes:i,cannotSync:e.
+    syncBackoff.delayMs!==void 0,fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",xg(t,e.switchover,a));let d=yg(t,e.member);
+    if(d&&s){let w={member:d,own:s,switchover:Og(e.switchover,s),isNodeLost:da(e.nodeLoss)},{failover:A,ballot:b,choice:E}=n.add("failover",qy(t,e.failover,w,n));e.
     failover=A,(b||E)&&(d={...d,ballot:b??d.ballot,choice:E})}let c=e.switchover.stopping!==void 0,l=t.stopRequestedAt!==void 0||c,u=Gr(t,e.saved.restart),p=qo(t,e.
-    saved.restart),f=Dy(t,e.lag,s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=Sg(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,isUnloaded:u,hasLostFile:p,replication:f,
-    isSyncHeld:m,skipsRejectedIn:e.saved.skipsRejectedIn,health:pk(t,e)},n),e.start=n.add("start",zg(t,e.start)??Zf(t,e.start,d));let{report:y}=e.member;if(!y)return;
-    n.add("forced-promotion",Cf(t,y)),e.announcement=n.add("announcement",vS(t,e.announcement,y));let S=wS(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sen\
+    saved.restart),f=Ly(t,e.lag,s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=gg(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,isUnloaded:u,hasLostFile:p,replication:f,
+    isSyncHeld:m,skipsRejectedIn:e.saved.skipsRejectedIn,health:pk(t,e)},n),e.start=n.add("start",Xg(t,e.start)??Zf(t,e.start,d));let{report:y}=e.member;if(!y)return;
+    n.add("forced-promotion",Cf(t,y)),e.announcement=n.add("announcement",SS(t,e.announcement,y));let S=vS(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sen\
     tinel-promotion",S)}function mk(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;if(n.hasOrdered("start-server")){let{substitute:y}=e.start;e.saved={...e.
     saved,seenAsMaster:!1,fenced:!1,skipsRejectedIn:void 0,restart:y&&{substitute:y}}}let{role:i}=e.member.role;if(i){let y=i.kind==="follower"&&i.skipsRejected?i.epoch:
     void 0;y!==e.saved.skipsRejectedIn&&(e.saved={...e.saved,skipsRejectedIn:y})}let a=o===!0||gs(e.switchover),d={fence:e.fence,saved:e.saved};Object.assign(e,n.add(
-    "fence",_g(t,d,!a))),e.pause=n.add("pause",jg(t,e.pause,hk(e),r));let c=e.pause.mayBePaused;c!==e.saved.paused&&(e.saved={...e.saved,paused:c});let l=s?.isLeading&&
-    !c?s.term.epoch:void 0,u={maintenance:e.maintenance,saved:e.saved},p=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",mS(t,u,
+    "fence",Tg(t,d,!a))),e.pause=n.add("pause",Fg(t,e.pause,hk(e),r));let c=e.pause.mayBePaused;c!==e.saved.paused&&(e.saved={...e.saved,paused:c});let l=s?.isLeading&&
+    !c?s.term.epoch:void 0,u={maintenance:e.maintenance,saved:e.saved},p=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",fS(t,u,
     l,p)));let f=n.add("restart",tm(t,e.saved.restart));f!==e.saved.restart&&(e.saved={...e.saved,restart:f});let m={own:s,isUnloaded:Gr(t,f),hasLostFile:qo(t,f),isStopping:e.
-    switchover.stopping!==void 0,needsRepair:Gm(t,s)};e.hang=n.add("hang",Vg(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.
-    add("incarnation-id",Gg(t,e.incarnationId)))}function hk({switchover:t,member:e,saved:n,throttle:r}){return gs(t)?"switchover":e.isDeposed?"deposed":n.fenced?"f\
-    enced":r?.pausesWrites?"throttled":void 0}function yk(t,e,n){if(!M(t)){let{sentinel:d,saved:c}=e,l=TS(Il(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentine\
-    l",l));return}e.clientRedirect=n.add("client-redirect",xy(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.
-    sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):PS(Il(t),r);Object.assign(e,n.add(
-    "sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,isMaster:i,isNodeLost:da(e.nodeLoss)};e.downAfter=n.add("down-after",MS(
-    t,e.downAfter,a)),e.sentinelElectedAt=CS(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("busy-loop",qg(t,e.busyLoop))}function gk(t,e){if(!M(t))return bS(t)?[]:[
-    "read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),IS(t)&&n.push("unresponsive"),LS(t,e.sentinelElectedAt)&&n.push("fail\
-    over-stuck"),Ug(t,e.clockStep)&&n.push("clock-stepped"),n}function Sk(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&
+    switchover.stopping!==void 0,needsRepair:qm(t,s)};e.hang=n.add("hang",Hg(t,e.hang,e.saved.seenAsMaster,m)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.
+    add("incarnation-id",qg(t,e.incarnationId)))}function hk({switchover:t,member:e,saved:n,throttle:r}){return gs(t)?"switchover":e.isDeposed?"deposed":n.fenced?"f\
+    enced":r?.pausesWrites?"throttled":void 0}function yk(t,e,n){if(!M(t)){let{sentinel:d,saved:c}=e,l=IS(Il(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentine\
+    l",l));return}e.clientRedirect=n.add("client-redirect",My(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.
+    sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):kS(Il(t),r);Object.assign(e,n.add(
+    "sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,isMaster:i,isNodeLost:da(e.nodeLoss)};e.downAfter=n.add("down-after",AS(
+    t,e.downAfter,a)),e.sentinelElectedAt=NS(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("busy-loop",Vg(t,e.busyLoop))}function gk(t,e){if(!M(t))return wS(t)?[]:[
+    "read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),PS(t)&&n.push("unresponsive"),CS(t,e.sentinelElectedAt)&&n.push("fail\
+    over-stuck"),Wg(t,e.clockStep)&&n.push("clock-stepped"),n}function Sk(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&
     M(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==mc)return n.reasonOf("start");if(!(!r&&
     !Es(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function Es({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var ya=class{passwordRotation;renewal;staleEntries;clockSkew;memoryLimit;fragmentationGuard;workload;userPasswordRotation;settingsGuard;driver;tasks;constructor(e,n){
     let{settings:r,plan:s,tlsStore:o,userPasswords:i,passwords:a,transport:d,log:c}=e,{driver:l,lifecycle:u,executor:p,sentinelOrders:f}=n,{redis:m,volume:y}=u;this.
@@ -1775,16 +1769,16 @@ data:
     new Li(e),this.workload=new Fi(e,()=>this.shouldAcceptWrites)),this.settingsGuard=new Hi(e,{requestRestart:S("settings"),downAfter:()=>l.memory.downAfter.isConfirmed?
     l.memory.downAfter.ms:void 0,wasWritable:()=>{R(l.observed)?.role==="replica"&&(l.observed.divergedRun=l.observed.server.run)},followerRole:()=>{let{report:A}=l.
     memory.member,{role:b,pending:E}=l.memory.member.role;return A?.hasCaughtUp&&E===void 0&&b?.kind==="follower"?b:void 0},reapply:A=>l.reapply(A),overridesAof:()=>y.
-    isConverting||this.mayLackData,log:n.log});let w=[gh(e,()=>l.peers.expireNearest()),this.passwordRotation,this.userPasswordRotation,new Ai(r,a,c),this.renewal,r.
+    isConverting||this.mayLackData,log:n.log});let w=[yh(e,()=>l.peers.expireNearest()),this.passwordRotation,this.userPasswordRotation,new Ai(r,a,c),this.renewal,r.
     gatewayPort!==void 0&&new Ei(e),this.staleEntries,this.clockSkew,this.memoryLimit,s.hasServer&&new Bi(e),this.fragmentationGuard,this.workload,s.hasServer&&new Ti(
     m,r.memory,()=>l.memory.saved.seenAsMaster),this.settingsGuard,s.hasServer&&new wi(e,()=>l.memory.member.role.role?.kind==="leader"),r.snapshots&&new _i(e,y,A=>p.
-    enqueueWrite("convert-data",A)),Qh(r.runDir)&&new $i(e,{isChangingMaster:()=>this.isChangingMaster,requestRestart:S("addresses"),reapplyRole:()=>l.reapply("role")})];
+    enqueueWrite("convert-data",A)),zh(r.runDir)&&new $i(e,{isChangingMaster:()=>this.isChangingMaster,requestRestart:S("addresses"),reapplyRole:()=>l.reapply("role")})];
     this.tasks=w.filter(A=>!!A)}get passwordStates(){return{"internal users":this.passwordRotation.status,...this.userPasswordRotation.states}}tick(e){let n=1/0;for(let r of this.
     tasks)n=Math.min(n,r.tick(e));return n}get shouldAcceptWrites(){let{saved:e,switchover:n,member:r}=this.driver.memory,s=e.fenced||n.current!==void 0||r.isDeposed;
     return R(this.driver.observed)?.role==="master"&&!s}get mayLackData(){let{observed:e,memory:n}=this.driver;return n.saved.restart!==void 0||!R(e)||Je(e)}get isChangingMaster(){
     let{observed:e,memory:n}=this.driver,{failoverInProgress:r}=L(e,e.now-me);return r||n.switchover.current!==void 0||Es(n)}};var ga=class{observed;within;get lateAt(){return this.observed&&this.within!==void 0?this.observed.lastAt+this.within:Number.POSITIVE_INFINITY}expectWithin(e,n){
     this.within=this.observed&&e!==void 0&&n<this.observed.lastAt+e?e:void 0}received(e){let n=this.within!==void 0&&e<this.lateAt,{lastAt:r=Number.NEGATIVE_INFINITY,
-    steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var As=Number.NEGATIVE_INFINITY;function FS(){return{contact:"unknown",askedAt:As,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:As}}function jS(){return{
+    steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var As=Number.NEGATIVE_INFINITY;function DS(){return{contact:"unknown",askedAt:As,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:As}}function FS(){return{
     contact:"unknown",askedAt:As,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:As,vote:void 0,replicas:void 0,replicasAt:As,claim:void 0}}var sr=5e3,Fl=200,vk=3,or=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
@@ -1814,16 +1808,16 @@ data:
     POSITIVE_INFINITY;for(let s of this.all)r=Math.min(r,s.tick(e));return r}scheduleServers({own:e,servers:n,confirmed:r},s){let o=Number.POSITIVE_INFINITY;for(let i of this.
     serverPollers)i===this.own?(e!==void 0&&(o=Math.min(o,i.want("info",i.isConnected?e:0,s))),r!==void 0&&i.isConnected&&(o=Math.min(o,this.confirm.want("confirm",
     r,s)))):n!==void 0&&(o=Math.min(o,i.want("info",n,s)));return o}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=e.reconnect;let s=Number.
-    POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?$S(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
-    $S(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),e.claims!==void 0&&
+    POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?jS(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?
+    jS(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),e.claims!==void 0&&
     (s=Math.min(s,o.want("claim",e.claims,n))),i&&r&&e.cpu!==void 0&&(s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,
-    unchanged:i}=this.props,a=FS();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new or({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(
+    unchanged:i}=this.props,a=DS();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new or({connection:l=>r.toServer(e,d?"watch":"peer",l),seen:a,queries:r.serverQueries(
     e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:l=>this.localDelay(l),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){
     let{plan:e,transport:n,now:r,changed:s,unchanged:o}=this.props,i=n.confirmQuery(a=>{let d=this.confirmed!==void 0&&Math.min(a.replicas,this.confirmed.replicas)>=
     e.minReplicas;return this.confirmed=a,d});return new or({connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,
-    connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=jS();this.sentinels.set(
+    connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=FS();this.sentinels.set(
     e,a);let d=n.hasSentinel&&e===n.nearest;return new or({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,
-    reconnectDelay:()=>this.sentinelReconnectMs??(d?bk:Fl)})}localDelay(e){return kk(this.ownProcess,this.goneSince,e)}};function $S(t,e){return t===void 0||e===void 0?
+    reconnectDelay:()=>this.sentinelReconnectMs??(d?bk:Fl)})}localDelay(e){return kk(this.ownProcess,this.goneSince,e)}};function jS(t,e){return t===void 0||e===void 0?
     t??e:Math.min(t,e)}var Pk=250,va=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
     {...o,record:i,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
     let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:An(n),attached:Yt(n,R(n)),lacksSentinel:r},
@@ -1836,11 +1830,11 @@ data:
     this.watches.set(s,o),!o.isOpen&&(o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.
     watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+Pk),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
     this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var wa=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
-    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function WS(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function US(t,{member:e,disk:n,
+    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function $S(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function WS(t,{member:e,disk:n,
     clockStep:r}){let{plan:s,server:o,sentinels:i,stopRequestedAt:a,isGatewayDown:d,busySince:c}=t,{report:l}=e;if(!l?.hasCaughtUp||!l.term.isWritable||o.state!=="r\
     unning"||a!==void 0||c!==void 0||d||t.now<(r.behindUntil??0))return!1;let u=i.get(s.nearest);if(u?.pendingSince!==void 0||u?.view?.epoch!==l.term.epoch)return!1;
-    let p=j(t,l.term.master,1.2*wt);return p?.isLeading===!0&&p.server==="running"&&Wm(t,n)}var Tk=4500,ba=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
-    WS(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<Tk}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
+    let p=j(t,l.term.master,1.2*wt);return p?.isLeading===!0&&p.server==="running"&&$m(t,n)}var Tk=4500,ba=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
+    $S(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<Tk}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
     return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var _k=100,Ra=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
     new wa(d,c),this.peers=new Sa({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new va(e.incarnation,()=>this.
     observed,d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,
@@ -1853,44 +1847,44 @@ data:
     memory.member.report;return i?.ballot.epoch!==e.epoch||o!=="running"||n.epoch===e.epoch||i.term.epoch===e.epoch?!1:i.choice||r?i.choice!==void 0||r?.master!==i.
     ordinal:!s||s.stream!==void 0&&e.coordinator!==this.observed.agentId}agentDisconnected(e){this.agents.delete(e)&&this.changed()}requestRestart(e,n,r){n&&this.restartRequests.
     set(e,{reason:n,seenAt:r}),(n||this.restartRequests.delete(e))&&this.changed()}reapply(e){let{memory:n}=this;this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:
-    {...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{host:n,decide:r=DS}=this.props,{observed:s,peers:o}=this,
+    {...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{host:n,decide:r=LS}=this.props,{observed:s,peers:o}=this,
     i=n.clock.now();s.now=i,s.realNow=n.clock.realNow();let{wallClockOffset:a=0}=s,d=Math.min(n.observe(s,i),o.tick(i));o.setLocalProcess(s.server),s.confirmed=o.confirmed,
     s.confirmPendingSince=o.confirmPendingSince,s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<_k;if(e&&
     c&&this.mayRest(i)){this.scheduler.rested(i,d),n.decided(),this.poll(i);return}let l=r(s,this.memory);this.decision=l;let{report:u}=l.memory.member,p=u!==void 0&&
     u!==this.memory.member.report;this.memory=l.memory,p&&(n.publish(u),!this.canWait(u)&&this.memory.member.role.pending===void 0&&this.changed());for(let f of l.log)
     n.log(f);for(let f of l.orders)this.execute(f);n.persist(this.memory.saved,s),n.decided(),this.scheduler.decided(l,i,d),this.heartbeats.expectWithin(l.needs.heartbeat,
-    i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&US(this.observed,this.memory)}execute(e){
+    i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&WS(this.observed,this.memory)}execute(e){
     e.do==="save-incarnation"?this.incarnation?.save(e.record):e.do==="reply-to-feeder"?this.incarnation?.reply(e.refusal):e.do==="save-record"?this.saveRecord(e.record):
     this.props.host.execute(e)}saveRecord(e){let{observed:n}=this;n.isSavingRecord=!0,this.props.host.saveRecord(e,r=>{n.isSavingRecord=!1,n.hasSaveFailed=!r,r&&(n.
     epochRecord=e),this.changed()})}poll(e){let{needs:n}=this.scheduler,r=this.incarnation?.watchPeers(n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.
     min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.pollAt,this.heartbeats.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(
     e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.
-    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var jl=require("node:fs/promises"),Xt=require("node:path");var qS=require("node:fs"),Ea=require("node:fs/promises"),ir=require("node:path");var BS=require("node:net");var HS={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1,aliases:{}};function VS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].
+    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var jl=require("node:fs/promises"),Xt=require("node:path");var VS=require("node:fs"),Ea=require("node:fs/promises"),ir=require("node:path");var US=require("node:net");var BS={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1,aliases:{}};function HS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].
     entries()){let l=kt(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(kt(d))??
-    a);return{aliases:Object.fromEntries([...s].filter(([a,d])=>a!==d)),isFormer:a=>i.has(a),canonical:a=>s.get(kt(a))??a,like:(a,d)=>a!==void 0&&(0,BS.isIP)(a)===0?
-    o.get(d)??d:d}}function GS(t,e,n,{canonical:r}=HS){let s=(0,ir.join)(t,"sentinel"),{master:o,...i}=Uo(N((0,ir.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:Nk(o,
-    N(qd(t)),n,r),...i,hadData:(0,qS.existsSync)(Fe(t,"had-data"))}}function Nk(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function YS(t){let e=(0,ir.join)(t,"sentinel");for(let n of await(0,Ea.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Ea.rm)((0,ir.join)(e,n),{force:!0})}async function KS(t,e,n){await Promise.all([J((0,ir.join)(t,"sentinel","sentinel\
+    a);return{aliases:Object.fromEntries([...s].filter(([a,d])=>a!==d)),isFormer:a=>i.has(a),canonical:a=>s.get(kt(a))??a,like:(a,d)=>a!==void 0&&(0,US.isIP)(a)===0?
+    o.get(d)??d:d}}function qS(t,e,n,{canonical:r}=BS){let s=(0,ir.join)(t,"sentinel"),{master:o,...i}=Uo(N((0,ir.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:Nk(o,
+    N(qd(t)),n,r),...i,hadData:(0,VS.existsSync)(Fe(t,"had-data"))}}function Nk(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function GS(t){let e=(0,ir.join)(t,"sentinel");for(let n of await(0,Ea.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Ea.rm)((0,ir.join)(e,n),{force:!0})}async function YS(t,e,n){await Promise.all([J((0,ir.join)(t,"sentinel","sentinel\
     .conf"),e),J(qd(t),Ck(n))])}function Ck(t){return t.map((e,n)=>`${n} ${e}
     `).join("")}var Aa=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
     setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
-    n),l=await(0,jl.readFile)((0,Xt.join)(s.configDir,"redis.conf"),"utf8"),u=wo(s.runDir);q(u);let{password:p,userLines:f}=a.serverAuth(yh(s)),m={port:s.redisPort,
-    socket:(0,Xt.join)(s.runDir,Lu)},y=sy(r.version)??"",S=f.map(A=>ay(A,y)),w=$f({template:iy(l,s.engine,y),loadDirectives:[ah,...c],busyReplyMs:AS(o),bind:hd(s),port:s.
+    n),l=await(0,jl.readFile)((0,Xt.join)(s.configDir,"redis.conf"),"utf8"),u=wo(s.runDir);q(u);let{password:p,userLines:f}=a.serverAuth(hh(s)),m={port:s.redisPort,
+    socket:(0,Xt.join)(s.runDir,Lu)},y=ry(r.version)??"",S=f.map(A=>iy(A,y)),w=$f({template:oy(l,s.engine,y),loadDirectives:[ih,...c],busyReplyMs:ES(o),bind:hd(s),port:s.
     serverPort,relay:s.gatewayPort===void 0?void 0:m,dir:(0,Xt.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?os(s):o.me,auth:{password:p,userLines:[...S,Qf(s.passwordsDir)]},
     login:ce("replication",i.used),tls:d?.config});Y((0,Xt.join)(s.runDir,"redis.conf"),w),this.serverStarted({token:r.token,aside:e===!0,substitute:n}),this.redis.
     order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(e){let n=this.sentinel.runningToken;n!==void 0&&
     (e&&this.sentinel.order("again",n),this.sentinel.order("kill",n))}async startSentinel({do:e,...n}){let r=this.sentinel.waitingRun;if(!r)return;let{settings:s,plan:o,
     passwords:i,accounts:a,tlsStore:d}=this.context,c=(0,Xt.join)(s.dataDir,"sentinel"),l=Wf({template:await(0,jl.readFile)((0,Xt.join)(s.configDir,"sentinel.conf"),
     "utf8"),bind:hd(s),port:s.sentinelPort,redisPort:s.redisPort,socket:(0,Xt.join)(s.runDir,Yu),dir:c,masterName:s.masterName,me:o.nearest,servers:o.servers,sentinels:o.
-    sentinels,sentinelIds:o.sentinelIds,auth:a.sentinelAuth(),serverLogin:ce("sentinel",i.used),sentinelLogin:ce("sentinel",i.used),tls:d?.config,...n});await KS(s.
-    dataDir,l,o.servers),Zh(s.runDir),this.sentinel.order("start",r.token)}};var Ul=require("node:path");var XS=require("node:http");var Lk=1e3;function zS(t){let e=AbortSignal.timeout(Lk);return new Promise(n=>{(0,XS.request)({...t,path:Du,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
-    error",()=>{}).once("close",n).end()})}function QS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var JS=require("node:net");var Dk=["ECONNREFUSED","ECONNRESET"];function ZS(t,e,n){let r=(0,JS.connect)({host:t,port:e});r.setTimeout(Sr,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
-    n("done")}),r.once("error",({code:s})=>n(Dk.includes(s)?"done":"refused"))}var $l=require("node:fs"),tv=require("node:fs/promises"),nv=require("node:path");var ev=Buffer.alloc(512),Fk=["ENOSPC","EDQUOT"],Ma=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await v.open((0,nv.join)(this.dataDir,
-    "disk-probe"),$l.constants.O_WRONLY|$l.constants.O_CREAT,432),await this.file.write(ev,0,ev.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,tv.statfs)(this.
+    sentinels,sentinelIds:o.sentinelIds,auth:a.sentinelAuth(),serverLogin:ce("sentinel",i.used),sentinelLogin:ce("sentinel",i.used),tls:d?.config,...n});await YS(s.
+    dataDir,l,o.servers),Jh(s.runDir),this.sentinel.order("start",r.token)}};var Ul=require("node:path");var KS=require("node:http");var Lk=1e3;function XS(t){let e=AbortSignal.timeout(Lk);return new Promise(n=>{(0,KS.request)({...t,path:Du,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    error",()=>{}).once("close",n).end()})}function zS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
+    ed"}}var QS=require("node:net");var Dk=["ECONNREFUSED","ECONNRESET"];function JS(t,e,n){let r=(0,QS.connect)({host:t,port:e});r.setTimeout(Sr,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
+    n("done")}),r.once("error",({code:s})=>n(Dk.includes(s)?"done":"refused"))}var $l=require("node:fs"),ev=require("node:fs/promises"),tv=require("node:path");var ZS=Buffer.alloc(512),Fk=["ENOSPC","EDQUOT"],Ma=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await v.open((0,tv.join)(this.dataDir,
+    "disk-probe"),$l.constants.O_WRONLY|$l.constants.O_CREAT,432),await this.file.write(ZS,0,ZS.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,ev.statfs)(this.
     dataDir),this.file.sync()]);return e*n<Oc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,Fk.includes(e.code)?"refused":
-    "failed"}}};var Wl=require("node:path");async function rv(t){let e=(0,Wl.join)(t,"redis","appendonlydir");try{for(let n of await v.readdir(e))n.endsWith(".incr.aof")&&await Bt((0,Wl.join)(e,n))}catch(n){
+    "failed"}}};var Wl=require("node:path");async function nv(t){let e=(0,Wl.join)(t,"redis","appendonlydir");try{for(let n of await v.readdir(e))n.endsWith(".incr.aof")&&await Bt((0,Wl.join)(e,n))}catch(n){
     if(n.code!=="ENOENT")throw n}}var jk=["CONFIG","SET","appendonly","yes"],xa=class{constructor(e,n,r,s,o,i,a,d,c,l,u){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
     o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.guard=u;this.diskProbe=new Ma(e.settings.dataDir),this.markLink=new Ae(nn(e,e.settings.
     local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;snapshot;guard;markLink;diskProbe;writeQueue=Promise.resolve();flushing;unwritten=new Set;execute(e){
@@ -1910,28 +1904,28 @@ data:
     join(", ")} cannot be written, so the server was not started`);await this.engines.startServer(e)}async mayImport(){try{return await this.guard.beforeImport(),!0}catch(e){
     return this.failed("set-feeder",e),!1}}async setFact(e,n){e==="incomplete"&&n&&await this.guard.beforeDiscard(),(e==="incomplete"||e==="outdated")&&this.unwritten.
     add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){try{await yf(this.context.settings.dataDir,e),this.results.set(n,"done")}catch(r){
-    throw this.results.set(n,"failed"),r}}flushAof(){this.flushing??=rv(this.context.settings.dataDir).catch(e=>this.failed("flush-aof",e)).finally(()=>{this.flushing=
+    throw this.results.set(n,"failed"),r}}flushAof(){this.flushing??=nv(this.context.settings.dataDir).catch(e=>this.failed("flush-aof",e)).finally(()=>{this.flushing=
     void 0})}async killScript(){let e=this.servers.link(this.context.plan.me);(await Promise.all(["SCRIPT","FUNCTION"].map(r=>e?.request([r,"KILL"])))).some(r=>r?.kind===
-    "reply")&&this.context.log(g("script-killed"))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,QS(s)))}pause({ms:e,drains:n,
-    number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():zS({host:s,port:o}).
+    "reply")&&this.context.log(g("script-killed"))}sendToLocal(e,n){this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,zS(s)))}pause({ms:e,drains:n,
+    number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():XS({host:s,port:o}).
     then(i)}finish(e,n){this.expire(this.context.plan.me),this.results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r(
-    e,s.sentinelPort);ZS(o,s.sentinelPort,i=>this.results.set(n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo([
+    e,s.sentinelPort);JS(o,s.sentinelPort,i=>this.results.set(n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo([
     "CLIENT","LIST","TYPE","normal"]);for(let r of Rp(String(n??"")))e?.request(["CLIENT","KILL","ID",r])}async mark(e){await this.markLink.request(["PING"]),(await Promise.
     all(Qp(e).map(r=>this.markLink.request(r)))).some(r=>r.kind==="error"&&r.message.startsWith("OOM "))&&await this.markLink.request(Jp(e))}enqueueWrite(e,n){this.
     writeQueue=this.writeQueue.then(n).catch(r=>this.failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(W(`volume: ${e}: ${n.
-    message}`))}};var Hl=require("node:fs"),Pa=require("node:path");var sv=require("node:timers/promises"),Bl=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
-    this.delayMs=Math.min(2*n,this.maxMs),await(0,sv.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Oa(t,e){let{delayMs:n,maxDelayMs:r=n,
+    message}`))}};var Hl=require("node:fs"),Pa=require("node:path");var rv=require("node:timers/promises"),Bl=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    this.delayMs=Math.min(2*n,this.maxMs),await(0,rv.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Oa(t,e){let{delayMs:n,maxDelayMs:r=n,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Bl(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
     a)throw l;i?.(l,c)}await d.wait(o)}}var _t=require("node:fs"),ka=require("node:path");var Ms=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,ka.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
     exec(N(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${mr(`${this.pathPrefix}.waiting`)} ${mr(`${this.pathPrefix}\
-    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=ov(`${this.pathPrefix}.waiting`),this.running=ov(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
+    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=sv(`${this.pathPrefix}.waiting`),this.running=sv(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
     r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,_t.openSync)(`${this.pathPrefix}.orders`,_t.constants.
     O_RDWR|_t.constants.O_NONBLOCK);try{(0,_t.writeSync)(r,`${e} ${n}
     `)}finally{(0,_t.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.running?"running":"abse\
     nt";this.waiting&&(n=this.prepared===this.waiting.token?"waiting":"absent");let r=n==="running"?(0,ka.basename)(this.running):void 0;n===this.process.state&&r===
-    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function ov(t){let[e,n=""]=(N(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}var $k=5e3,iv="start",Vl=128,av=[4,6,7,8,11].map(t=>Vl+t),Wk=Vl+9,Ia=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
+    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function sv(t){let[e,n=""]=(N(t)??"").split(`
+    `);return e?{token:e,version:n}:void 0}var $k=5e3,ov="start",Vl=128,iv=[4,6,7,8,11].map(t=>Vl+t),Wk=Vl+9,Ia=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
     isServerConnected=s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new qn(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new Ms(d,"redis",a.now(),c=>this.
     prepareServer(c),o),this.sentinel=new Ms(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Vs(d),
     this.saved=this.stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Cr};needsFullSync=!1;sentinelState;stateFile;saved;startedHere;recorder;poll(e){
@@ -1943,27 +1937,27 @@ data:
     sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){
     let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.servers.get(n.plan.
     me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
-    !0&&s.token===o;a&&this.waiting.clear(iv);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
+    !0&&s.token===o;a&&this.waiting.clear(ov);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
     server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
     message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;q((0,Pa.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
-    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...av,Wk].includes(this.redis.lastExit()?.status??
+    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...iv,Wk].includes(this.redis.lastExit()?.status??
     0);this.needsFullSync=s&&o||(0,Hl.existsSync)(Fe(n.dataDir,"skipped"));let i=this.exitedEarly();if(i!==void 0){q((0,Pa.join)(n.runDir,"promote")),q(Ue(n.runDir));
-    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(iv,a,"error")}await this.retryUntilSuccess("\
+    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(ov,a,"error")}await this.retryUntilSuccess("\
     server",async()=>{await this.volume.ensureWritable();let a=this.failedToLoad(i);a!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let d=this.saved.
     blameless?void 0:a,c=d===void 0?this.saved.failure:{status:d},l=qt(n.dataDir)?.id,{data:u,fingerprint:p}=await this.volume.inspect(e.version,c,l);d!==void 0&&this.
     write({...this.saved,failure:{status:d,fingerprint:p}}),u.fault!==void 0&&r(g("data-unreadable",{},u.fault)),this.data=u})}exitedEarly(){let e=this.redis.lastExit(),
-    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Vl||av.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
+    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Vl||iv.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
     server?.substitute&&(0,Hl.existsSync)(wo(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,
     n=e?.data.there?await this.volume.restoreSetAside():void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(g("data-moved-back",{files:n,reason:"\
     server-also-exits-without-them"})));let r={blameless:!0,failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.
-    context.settings;await this.retryUntilSuccess("sentinel",async()=>{await oc((0,Pa.join)(e,"sentinel")),await YS(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
+    context.settings;await this.retryUntilSuccess("sentinel",async()=>{await oc((0,Pa.join)(e,"sentinel")),await GS(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
     await Oa(n,{delayMs:$k,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
-    context;return GS(e.dataDir,e.masterName,n.servers,r)}};var dv=require("node:path");var Ta=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
-    seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<ic||n?.isPreparing||n?.isLeading)return;q((0,dv.join)(
+    context;return qS(e.dataDir,e.masterName,n.servers,r)}};var av=require("node:path");var Ta=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
+    seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<ic||n?.isPreparing||n?.isLeading)return;q((0,av.join)(
     this.runDir,"promote")),e.promoteOrdered=!1,this.seen=void 0;let i=s===void 0?"No election was possible.":`Server ${s} has returned.`;this.log(g("order-refused",
     {order:"promote"},i))}};var _a=class{constructor(e,n,r,s){this.context=e;this.host=n;let{settings:o,plan:i,clock:a,log:d}=e;this.transport=new lo(e);let{servers:c,sentinels:l}=this.transport;
     this.facts=new vi(o.dataDir),this.lifecycle=new Ia(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:u,sentinel:p}=this.lifecycle;this.lifecycle.
-    poll(a.now());let f=this.lifecycle.loadState(),{data:m,sentinelState:y}=this.lifecycle;this.recordFile=new yi(o.dataDir);let S={agentId:(0,cv.randomBytes)(8).toString(
+    poll(a.now());let f=this.lifecycle.loadState(),{data:m,sentinelState:y}=this.lifecycle;this.recordFile=new yi(o.dataDir);let S={agentId:(0,dv.randomBytes)(8).toString(
     "hex"),epochRecord:this.recordFile.read(),server:u.process,sentinel:p.process,data:m,sentinelState:y,promoteOrdered:!1},w=new ni(e,re=>this.executor.enqueueWrite(
     "save-incarnation",re));this.driver=new Ra({host:n,plan:i,transport:this.transport,observed:S,savedMemory:f,incarnation:w});let{peers:A,results:b}=this.driver,E=new di(
     e,l,A.sentinels,S.agentId);this.roles=new Ho(e,()=>Mp(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let _=new Aa(e,u,p,re=>this.guard.aroundStart(
@@ -1974,9 +1968,9 @@ data:
     this.tasks=new ya(G,{driver:this.driver,lifecycle:this.lifecycle,executor:this.executor,sentinelOrders:E,log:re=>n.log(re)})}context;host;promotionRequest;overrideRequest;driver;transport;lifecycle;executor;restartSnapshot;roles;guard;receivedRecorder;recordFile;peerNetwork;tasks;facts;async prepareData(e){
     let{dataDir:n}=this.context.settings,{volume:r,data:s,needsFullSync:o}=this.lifecycle,{report:i}=this.driver.memory.member;if(bt(this.driver.observed)&&i?.isPreparing&&
     i.choice?.isForced&&Hr(n)){let d=await Tf(n,s,i.ballot.epoch);d&&this.host.log(g("files-kept",{folder:d}))}let a=await r.prepareStart(s,e,o);return o&&await this.
-    facts.write("skipped",!1),a}async prepareStop(e,n){if(!this.context.settings.persistent)return;let r=await e.info().catch(()=>{}),s=r!==void 0&&Vm(this.driver.memory.
+    facts.write("skipped",!1),a}async prepareStop(e,n){if(!this.context.settings.persistent)return;let r=await e.info().catch(()=>{}),s=r!==void 0&&Hm(this.driver.memory.
     rejections,r);s&&await this.facts.write("skipped",!0),await this.restartSnapshot.request(s?hc:n),r&&await this.guard.refresh()}dropStagedFiles(){let{runDir:e,dataDir:n}=this.
-    context.settings;this.executor.enqueueWrite("drop-staged-files",async()=>{(0,lv.existsSync)(Ue(e))||await Fo(n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,
+    context.settings;this.executor.enqueueWrite("drop-staged-files",async()=>{(0,cv.existsSync)(Ue(e))||await Fo(n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,
     endpointOf:s,tlsStore:o}=this.context,i=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new Ko({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,
     tls:o&&{context:()=>o.secureContext,optionsFor:a=>s(i[a],e.peerPort).tls,acceptsPlaintext:e.tls?.transition!==void 0},hosts:i.map(a=>s(a,e.peerPort).host),detectsNodeLoss:n.
     detectNodeLoss,passwords:()=>[r.used,...r.accepted===void 0?[]:[r.accepted]],onReport:a=>this.driver.reportReceived(a),onClosed:a=>this.driver.agentDisconnected(
@@ -2007,129 +2001,129 @@ data:
     this.counters.silence(n?.pendingSince,e.now),this.counters.role(P(n,e.now-me)?.role)}this.parts.guard.review(),this.memory.member.report&&this.parts.receivedRecorder.
     update(this.memory.member.report),this.whenDecided()}pollFiles(e,n){let{runDir:r}=this.context.settings;this.parts.lifecycle.poll(n);let s=(0,xs.existsSync)((0,ql.join)(
     r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=_u(r,e.realNow)??e.switchover,e.promoteOrdered=(0,xs.existsSync)((0,ql.join)(
-    r,"promote")),this.parts.overrideRequest.poll()}};var uv=require("node:events"),pv=require("node:net");var Gl=["redis","sentinel","master","replica"],La={reason:"the topology is receiving data",certain:!0};function fv(t){let e=t("master");return e?t("replica")?e===La?"receiving":e.certain?"none":"unsure":"replica":"master"}var Vk=5e3,qk=2e3,Gk=1024,Yk=/^\n{1,64}$/,
-    Da=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,pv.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=qk,await(0,uv.once)(r.listen({port:e,host:Lt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),Vk).unref(),
+    r,"promote")),this.parts.overrideRequest.poll()}};var lv=require("node:events"),uv=require("node:net");var Gl=["redis","sentinel","master","replica"],La={reason:"the topology is receiving data",certain:!0};function pv(t){let e=t("master");return e?t("replica")?e===La?"receiving":e.certain?"none":"unsure":"replica":"master"}var Vk=5e3,qk=2e3,Gk=1024,Yk=/^\n{1,64}$/,
+    Da=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,uv.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
+    s=>this.accept(s));r.maxConnections=qk,await(0,lv.once)(r.listen({port:e,host:Lt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),Vk).unref(),
     this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.listeners)e.destroy()}send(){
     if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>Gk?e.destroy():e.write(`${this.lastSent}
     `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>Yk.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var bv=require("node:crypto"),ja=require("node:fs"),$a=require("node:path");var hv=require("node:net");var mv=require("node:path");var ar=class{constructor(e,n){this.users=n;this.path=(0,mv.join)(e,"user-passwords"),this.stored=Kk(N(this.path))}users;path;stored;find(e,n){return this.users.
+    `)}};var wv=require("node:crypto"),ja=require("node:fs"),$a=require("node:path");var mv=require("node:net");var fv=require("node:path");var ar=class{constructor(e,n){this.users=n;this.path=(0,fv.join)(e,"user-passwords"),this.stored=Kk(N(this.path))}users;path;stored;find(e,n){return this.users.
     find(r=>r.name===n&&r.parts.includes(e))}hashesOf(e){return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=_e(
     r.file);if(s===void 0)return{user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r.id),d=st(s);return d===a?{user:r,changed:!1}:(e[r.
     id]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(({changed:r})=>r)&&(Y(this.path,JSON.stringify(e)),this.stored=e),n}};function Kk(t){try{return JSON.
-    parse(t??"{}")}catch{return{}}}async function yv(t,e){let{servers:n,sentinels:r,serverPort:s,masterName:o}=t,i=26379,a=Os(t),d=Dt.load(t.passwordsDir,{}),c=d&&ce("agent",d.used),l=(m,...y)=>Ye(
+    parse(t??"{}")}catch{return{}}}async function hv(t,e){let{servers:n,sentinels:r,serverPort:s,masterName:o}=t,i=26379,a=Os(t),d=Dt.load(t.passwordsDir,{}),c=d&&ce("agent",d.used),l=(m,...y)=>Ye(
     {...m,tls:a},y,2500,Ke),u=async(m,y)=>Yl(m,y,await l({host:m,port:y},"PING")),p=async m=>{let y={host:m,port:i,...c},S=await l(y,"SENTINEL","GET-MASTER-ADDR-BY-\
     NAME",o),w=S.kind==="reply"?jn(S.reply):void 0;return w?{...Yl(m,i,await l(w,"PING")),master:ud(w)}:Yl(m,i,S)},f=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all(
-    [...n.map(m=>u(m,s)),...t.gatewayPort===void 0?[]:n.map(m=>u(m,$s)),...r.map(p),...e.map(m=>m.split(":")).map(([m,y])=>u(`${m}${f}`,Number(y)))])}async function gv(t){
+    [...n.map(m=>u(m,s)),...t.gatewayPort===void 0?[]:n.map(m=>u(m,$s)),...r.map(p),...e.map(m=>m.split(":")).map(([m,y])=>u(`${m}${f}`,Number(y)))])}async function yv(t){
     let e=Os(t),n=s=>Ye({host:s,port:t.sentinelPort,tls:e},["PING"],2500,Ke);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="deni\
-    ed").length}function Yl(t,e,n){let r=(0,hv.isIP)(t)===0?t.replace(/\..*/,""):t,s=n.kind==="busy"&&n.message.startsWith("MASTERDOWN"),o=n.kind==="reply"||n.kind===
+    ed").length}function Yl(t,e,n){let r=(0,mv.isIP)(t)===0?t.replace(/\..*/,""):t,s=n.kind==="busy"&&n.message.startsWith("MASTERDOWN"),o=n.kind==="reply"||n.kind===
     "denied"||s;return{service:r,port:e,problem:o?void 0:Ne(n)}}function Os(t){if(!t.tls||!Ze(t))return;let{value:e,fault:n}=tr(t.tls.dir,Zn(t,t.tls));if(!e)throw new Error(
-    `tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}async function Sv(t,e){let{internalPasswordFile:n,passwordsDir:r}=t,s=Ft(t),i=[n,...s.
+    `tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}async function gv(t,e){let{internalPasswordFile:n,passwordsDir:r}=t,s=Ft(t),i=[n,...s.
     map(({file:c})=>c)].map(c=>{let{value:l,fault:u}=_e(c);if(l===void 0)throw new Error(`A new pod could not use ${c}: ${u}.`);return l}),a=Dt.load(r,{}),d=new ar(
     r,s);return{acceptedFor:await zk(t,s,e),isCurrent:i.includes(e)||a?.used===e,isRotating:a?.accepted!==void 0||s.some(({id:c})=>d.hashesOf(c).length>1)}}async function zk(t,e,n){
     let{local:r,hasServer:s,hasSentinel:o,serverPort:i,sentinelPort:a}=t,d=Os(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,m)=>{let y=await Ye(
     {host:r,port:l,tls:d},[zs,f,m],2500,Ke);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login\
      on port ${l} could not be tested: ${Ne(y)}.`)},p=l===a?"sentinel":"server";for(let{name:f,parts:m}of e)m.includes(p)&&await u(f,n)&&c.add(f);await u("agent",de(
-    n,"agent"))&&c.add("agent")}return[...c]}function Fa({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function vv(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=bi(t,n),s=e.resolver(
+    n,"agent"))&&c.add("agent")}return[...c]}function Fa({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Sv(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=bi(t,n),s=e.resolver(
     os(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Ze(t)?s:i,{local:d,serverPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===
-    c?o.redis:o.sentinel).plain}}var wv="cli-password.",Qk=6e4;function Rv(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
-    redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??Rd,s=Jk(t,e,r);for(let{path:a,modifiedAt:d}of Ev(
-    t.runDir,new RegExp(`^${wv}`)))Date.now()-d>Qk&&q(a);let o=(0,$a.join)(t.runDir,`${wv}${(0,bv.randomUUID)()}`);tn(o,`${s??""}
+    c?o.redis:o.sentinel).plain}}var vv="cli-password.",Qk=6e4;function bv(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??Rd,s=Jk(t,e,r);for(let{path:a,modifiedAt:d}of Rv(
+    t.runDir,new RegExp(`^${vv}`)))Date.now()-d>Qk&&q(a);let o=(0,$a.join)(t.runDir,`${vv}${(0,wv.randomUUID)()}`);tn(o,`${s??""}
     `);let i=[...Zk(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function Jk(t,e,n){let r=e==="redis"?"server":"sentinel",s=tp(t,r);
     if(!s.includes(n))throw new Error(`User '${n}' cannot log in. Use one of: ${s.join(", ")}.`);if(yr(n))return de(Md(t),n);let o=Ft(t).find(({name:d,parts:c})=>d===
     n&&c.includes(r));if(!o)return;let{value:i,fault:a}=_e(o.file);if(i===void 0)throw new Error(`The password of user '${n}' is not available: ${a}.`);return i}function Wa(t,e,n){
     let r=e==="redis"?t.serverPort:t.sentinelPort,s=ce(n,Md(t));return{host:t.local,port:r,tls:Os(t),...s}}function Zk(t,e){let n=e==="redis"&&t.gatewayPort!==void 0,
-    r=Fa(t,e)?.plain??(e==="redis"?t.serverPort:t.sentinelPort),s=["-h",t.local,"-p",String(n?$s:r)];if(!t.tls||t.tls.transition)return s;let[o]=Ev(t.runDir,/^tls\.[0-9a-f]+$/).
+    r=Fa(t,e)?.plain??(e==="redis"?t.serverPort:t.sentinelPort),s=["-h",t.local,"-p",String(n?$s:r)];if(!t.tls||t.tls.transition)return s;let[o]=Rv(t.runDir,/^tls\.[0-9a-f]+$/).
     sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error("The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,$a.join)(o.path,ne[a]);
-    return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--key",i("key")]}function Ev(t,e){return(0,ja.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,$a.join)(
-    t,n)).map(n=>({path:n,modifiedAt:(0,ja.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??0}))}var Ua=require("node:os"),Jl=require("node:timers/promises");var Av=8e3,eP=128,tP=5,Pv=/^(agent|sentinel|gateway)-|^diagnose$/;async function Iv(t,e){(0,Ua.setPriority)(Ua.constants.priority.PRIORITY_LOW);let n=["default",
-    Hu,...Ft(t).map(({name:i})=>i)],r=async i=>{let[a,d]=await Promise.all([nP(i),Ov(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:aP(i,
+    return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--key",i("key")]}function Rv(t,e){return(0,ja.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,$a.join)(
+    t,n)).map(n=>({path:n,modifiedAt:(0,ja.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??0}))}var Ua=require("node:os"),Jl=require("node:timers/promises");var Ev=8e3,eP=128,tP=5,kv=/^(agent|sentinel|gateway)-|^diagnose$/;async function Pv(t,e){(0,Ua.setPriority)(Ua.constants.priority.PRIORITY_LOW);let n=["default",
+    Hu,...Ft(t).map(({name:i})=>i)],r=async i=>{let[a,d]=await Promise.all([nP(i),xv(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:aP(i,
     new Map(Object.entries(a.after)),e).then(c=>({server:a,denials:d,scan:c}),({message:c})=>({server:a,denials:d,problem:c}))},[s,o]=await Promise.all([t.hasServer?
-    Mv(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?Mv(t,"sentinel",i=>Ov(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
-    denials:[...s.denials,...o]}}async function Mv(t,e,n){let r={...Wa(t,e,"diagnostics"),connectTimeoutMs:Av},s=$t.open(r,{limits:Ke,setup:[["CLIENT","SETNAME","di\
-    agnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,Av);if(i.kind!=="reply")throw new Error(Ne(i));return i.reply})}finally{s.close()}}async function nP(t){
-    let e=await xv(t);await(0,Jl.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([xv(t),t("SLOWLOG","GET",String(eP)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=se(
-    n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!Pv.test(l)&&!c.endsWith(`:${n.get("master_port")}`),d=Wt(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{
+    Av(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?Av(t,"sentinel",i=>xv(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,
+    denials:[...s.denials,...o]}}async function Av(t,e,n){let r={...Wa(t,e,"diagnostics"),connectTimeoutMs:Ev},s=$t.open(r,{limits:Ke,setup:[["CLIENT","SETNAME","di\
+    agnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,Ev);if(i.kind!=="reply")throw new Error(Ne(i));return i.reply})}finally{s.close()}}async function nP(t){
+    let e=await Mv(t);await(0,Jl.setTimeout)(3e3);let[n,r,s,o]=await Promise.all([Mv(t),t("SLOWLOG","GET",String(eP)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),i=se(
+    n,"server_time_usec",0)/1e6,a=([,,,,c,l])=>!kv.test(l)&&!c.endsWith(`:${n.get("master_port")}`),d=Wt(String(o)).filter(({field:c})=>!/[SM]/.test(c("flags")));return{
     before:Object.fromEntries(e),after:Object.fromEntries(n),slowLog:await sP(t,r.filter(a),i),latency:s.map(([c,l,u])=>({event:c,ageSeconds:i-l,ms:u})),hosts:ao(d).
-    slice(0,tP),readers:Ql(d.map(bp).filter(({bytes:c})=>c>0))}}async function xv(t){let e=X(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
+    slice(0,tP),readers:Ql(d.map(bp).filter(({bytes:c})=>c>0))}}async function Mv(t){let e=X(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
     startsWith("errorstat_")||rP.test(n)))}var rP=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
     async function sP(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
     l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),S=m!==void 0&&typeof y=="number"?{name:Xl(m),bytes:y}:
-    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:Nd(u)}});return Promise.all(i)}async function Ov(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
+    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:Nd(u)}});return Promise.all(i)}async function xv(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
     let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=Wt(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||Ks.some(d=>d===i);return!o||a||s(
-    "object")===zs||Pv.test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),
-    ageSeconds:Number(s("age-seconds"))}})}var oP=200,Tv=5,iP=1e3,kv=120;async function aP(t,e,n){let r=[...Ys(e)].map(([a,d])=>({db:a,keys:d})),s=new zl,o=performance.
+    "object")===zs||kv.test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),
+    ageSeconds:Number(s("age-seconds"))}})}var oP=200,Iv=5,iP=1e3,Ov=120;async function aP(t,e,n){let r=[...Ys(e)].map(([a,d])=>({db:a,keys:d})),s=new zl,o=performance.
     now()+n,i=!0;for(let[a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));
     let l="0";do{let u=performance.now(),[p,f]=await t("SCAN",l,"COUNT",String(oP)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())
     s.add(d,S,m[y]);l=p,await(0,Jl.setTimeout)(performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:bd(e),isComplete:i}}function Xl(t){
-    return t.length>kv?`${t.slice(0,kv)}\u2026`:t}function dP(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var zl=class{largest=[];patterns=new Map;add(e,n,r){
+    return t.length>Ov?`${t.slice(0,Ov)}\u2026`:t}function dP(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var zl=class{largest=[];patterns=new Map;add(e,n,r){
     if(typeof r!="number")return;let s=dP(n),o=this.patterns.size<iP||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(
-    o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[Tv-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Xl(n));this.largest=Ql([...d,{db:e,name:Xl(
+    o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[Iv-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Xl(n));this.largest=Ql([...d,{db:e,name:Xl(
     n),bytes:r}])}get result(){let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,
-    patterns:Ql(e)}}};function Ql(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,Tv)}var ww=require("node:path");var Nt=require("node:path");var Ba="temp-count.aof",_v="appendonly.aof.2.incr.aof",cP=`redis.log(redis.LOG_WARNING, '${Km} ' .. redis.call('INFO', 'keyspace'))`,lP=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
-    async function Cv({dataDir:t,runDir:e},n,r){let s=(0,Nt.join)(t,"redis"),o=[...n.match(lP)??[],`port 0
+    patterns:Ql(e)}}};function Ql(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,Iv)}var vw=require("node:path");var Nt=require("node:path");var Ba="temp-count.aof",Tv="appendonly.aof.2.incr.aof",cP=`redis.log(redis.LOG_WARNING, '${Ym} ' .. redis.call('INFO', 'keyspace'))`,lP=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
+    async function Nv({dataDir:t,runDir:e},n,r){let s=(0,Nt.join)(t,"redis"),o=[...n.match(lP)??[],`port 0
     unixsocket "${(0,Nt.join)(e,"count.sock")}"`,`dir "${s}"
     save ""
     appendonly yes
     appenddirname ${Ba}
-    `];return await Ut((0,Nt.join)(s,Ba),async i=>{await r.write(i);let a=[yn,_v];await J((0,Nt.join)(i,_v),Nv("EVAL",cP,"0")+Nv("SHUTDOWN","NOSAVE","NOW","FORCE")),
+    `];return await Ut((0,Nt.join)(s,Ba),async i=>{await r.write(i);let a=[yn,Tv];await J((0,Nt.join)(i,Tv),_v("EVAL",cP,"0")+_v("SHUTDOWN","NOSAVE","NOW","FORCE")),
     await J((0,Nt.join)(i,ve),Dn({base:hn,increments:a})),await J((0,Nt.join)(i,"redis.conf"),o.join(`
-    `))}),(0,Nt.join)(s,Ba,"redis.conf")}function Lv(t){return v.rm((0,Nt.join)(t,"redis",Ba),{recursive:!0,force:!0})}function Nv(...t){return`*${t.length}\r
+    `))}),(0,Nt.join)(s,Ba,"redis.conf")}function Cv(t){return v.rm((0,Nt.join)(t,"redis",Ba),{recursive:!0,force:!0})}function _v(...t){return`*${t.length}\r
     ${t.map(e=>`$${e.length}\r
     ${e}\r
-    `).join("")}`}var Dv=require("node:path");var uP=/^format-(\d+)$/;async function Ha(t){let e=await v.readdir(t).catch(r=>{if(r.code==="ENOENT"||r.code==="ENOTDIR")return[];throw r}),n=Math.max(...e.map(
-    r=>Number(uP.exec(r)?.[1]??1)));return n>1?n:void 0}async function Fv(t){let e=(0,Dv.join)(t,`format-${1}`);v.existsSync(e)||await Oe(e,!0).catch(()=>{})}var qa=require("node:fs/promises"),Ga=require("node:path"),Jv=require("node:timers/promises");var pP=3e3;async function dr({local:t,agentPort:e}){return vm({host:t,port:e,path:"/status?refresh",timeout:pP})}var Mn=require("node:path");var Va=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(je+_r)),this.checksum=
-    Wv([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-_r).toString("latin1")),n=e?this.last.subarray(
-    0,-_r):this.last;if(n.at(-je-1)!==te.end&&!e)throw new V("the dump is truncated");fP(n.subarray(-je),Wv([n.subarray(0,-je)],this.checksum))}};function fP(t,e){if(!t.
+    `).join("")}`}var Lv=require("node:path");var uP=/^format-(\d+)$/;async function Ha(t){let e=await v.readdir(t).catch(r=>{if(r.code==="ENOENT"||r.code==="ENOTDIR")return[];throw r}),n=Math.max(...e.map(
+    r=>Number(uP.exec(r)?.[1]??1)));return n>1?n:void 0}async function Dv(t){let e=(0,Lv.join)(t,`format-${1}`);v.existsSync(e)||await Oe(e,!0).catch(()=>{})}var qa=require("node:fs/promises"),Ga=require("node:path"),Qv=require("node:timers/promises");var pP=3e3;async function dr({local:t,agentPort:e}){return vm({host:t,port:e,path:"/status?refresh",timeout:pP})}var Mn=require("node:path");var Va=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(je+_r)),this.checksum=
+    $v([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-_r).toString("latin1")),n=e?this.last.subarray(
+    0,-_r):this.last;if(n.at(-je-1)!==te.end&&!e)throw new V("the dump is truncated");fP(n.subarray(-je),$v([n.subarray(0,-je)],this.checksum))}};function fP(t,e){if(!t.
     every(r=>r===0)&&!t.equals(e))throw new V("the dump is damaged: its checksum does not match")}var mP=0x95ac9329ac4bc9b5n,ks=8,cr=new Int32Array(ks*256),lr=new Int32Array(
     ks*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^mP:e>>1n;cr[t]=Number(e>>32n),lr[t]=Number(e&0xffffffffn)}for(let t=256;t<ks*256;t++){
-    let[e,n]=[cr[t-256],lr[t-256]];cr[t]=e>>>8^cr[n&255],lr[t]=(n>>>8|e<<24)^lr[n&255]}function jv(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function $v(t,e,n){
-    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function Wv(t,e=Buffer.alloc(
-    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+ks<=o.length;i+=ks){let a=n^jv(o,i),d=r^jv(o,i+4);n=$v(lr,a,d),r=$v(cr,a,d)}for(;i<
-    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^lr[a],r=r>>>8^cr[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var hP=6,yP=255;function*Uv(t){let e=hP;for(;e<t.length&&t[e]!==yP;){let{value:n,size:r}=gP(t,e);yield n,e+=r+SP(r)}}function gP(t,e){let n=t[e],r=(o,i)=>({value:t.
+    let[e,n]=[cr[t-256],lr[t-256]];cr[t]=e>>>8^cr[n&255],lr[t]=(n>>>8|e<<24)^lr[n&255]}function Fv(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function jv(t,e,n){
+    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function $v(t,e=Buffer.alloc(
+    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+ks<=o.length;i+=ks){let a=n^Fv(o,i),d=r^Fv(o,i+4);n=jv(lr,a,d),r=jv(cr,a,d)}for(;i<
+    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^lr[a],r=r>>>8^cr[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var hP=6,yP=255;function*Wv(t){let e=hP;for(;e<t.length&&t[e]!==yP;){let{value:n,size:r}=gP(t,e);yield n,e+=r+SP(r)}}function gP(t,e){let n=t[e],r=(o,i)=>({value:t.
     subarray(e+o,e+o+i),size:o+i}),s=(o,i)=>({value:Buffer.from(String(i)),size:o});if(n<128)return s(1,n);if(n<192)return r(1,n&63);if(n<224){let o=(n&31)<<8|t[e+1];
     return s(2,o>=4096?o-8192:o)}if(n<240)return r(2,(n&15)<<8|t[e+1]);if(n===240)return r(5,t.readUInt32LE(e+1));if(n===241)return s(3,t.readInt16LE(e+1));if(n===242)
     return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new V(`invalid listpack element pref\
-    ix ${n}`)}function SP(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var Zl="vectorset",Hv="Delete or convert the key, or use the source's engine.",Bv="Load the module on the target. In a topology, add it to 'modules'.";function vP(t){
-    return JSON.stringify(t.toString("utf8",0,200))}function wP(t,e,n,r=Hv){return new Nr(`${t.name} cannot hold the key ${vP(e)}: it ${n}. ${r}`,e)}function Vv(t,e,n){
-    if(!(t.modules.filter(s=>s===Zl==(e===Zl)).length>0))throw n?wP(t,n,`has the module type ${e}`,e===Zl?Hv:Bv):new Nr(`${t.name} cannot load global module data (s\
-    uch as search indexes) of type ${e}. ${Bv}`)}function*bP(t,e){let n=yield*t.byte();switch(n){case te.database:return{database:yield*t.length()};case te.expiresMs:return{expiresAt:yield*t.time()};case te.expires:
+    ix ${n}`)}function SP(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var Zl="vectorset",Bv="Delete or convert the key, or use the source's engine.",Uv="Load the module on the target. In a topology, add it to 'modules'.";function vP(t){
+    return JSON.stringify(t.toString("utf8",0,200))}function wP(t,e,n,r=Bv){return new Nr(`${t.name} cannot hold the key ${vP(e)}: it ${n}. ${r}`,e)}function Hv(t,e,n){
+    if(!(t.modules.filter(s=>s===Zl==(e===Zl)).length>0))throw n?wP(t,n,`has the module type ${e}`,e===Zl?Bv:Uv):new Nr(`${t.name} cannot load global module data (s\
+    uch as search indexes) of type ${e}. ${Uv}`)}function*bP(t,e){let n=yield*t.byte();switch(n){case te.database:return{database:yield*t.length()};case te.expiresMs:return{expiresAt:yield*t.time()};case te.expires:
     return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case te.idle:return{idle:yield*t.length()};case te.frequency:return{frequency:yield*t.byte()};case te.function:
     return{library:yield*t.string()};case te.sizes:return yield*Ct(t,2),{};case te.slotInfo:return yield*Ct(t,3),{};case te.aux:return yield*t.skipString(),yield*t.
-    skipString(),{};case te.moduleData:{let r=yield*Yv(t);return e&&Vv(e,r),yield*Kv(t),{}}default:throw new Un(`opcode ${n}`)}}var Gv=16,eu=8,RP=new Set([x.string,
+    skipString(),{};case te.moduleData:{let r=yield*Gv(t);return e&&Hv(e,r),yield*Yv(t),{}}default:throw new Un(`opcode ${n}`)}}var qv=16,eu=8,RP=new Set([x.string,
     x.hashZipmap,x.listZiplist,x.setIntset,x.sortedSetZiplist,x.hashZiplist,x.hashListpack,x.sortedSetListpack,x.setListpack]);function*EP(t,e){if(RP.has(e))return yield*t.
     skipString();if(Bp.includes(e))return yield*MP(t,e,(n,r)=>r);switch(e){case x.list:case x.set:case x.listQuicklist:return yield*tu(t,yield*t.length());case x.hash:
     return yield*tu(t,2*(yield*t.length()));case x.sortedSetAsText:return yield*zt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case x.
     sortedSet:return yield*zt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case x.listQuicklist2:return yield*zt(t,function*(){yield*t.length(),yield*t.skipString()});default:
     throw new Un(`value type ${e}`)}}function*zt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*Ct(t,e){for(let n=e;n>0;n--)yield*t.length()}function*tu(t,e){
-    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var AP="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Yv(t){
-    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>AP[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Kv(t){for(let e=yield*t.length();e!==0;e=
+    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var AP="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Gv(t){
+    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>AP[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Yv(t){for(let e=yield*t.length();e!==0;e=
     yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(8);else if(e===5)yield*t.skipString();else throw new V(
     `invalid tag ${e} in a module's data`)}function*MP(t,e,n){yield*tu(t,2*(yield*t.length())),yield*Ct(t,3),e>=x.stream2&&(yield*n(x.stream2,Ct(t,5))),yield*zt(t,()=>xP(
     t,e,n)),e>=x.stream4&&(yield*n(x.stream4,OP(t)))}function*xP(t,e,n){yield*t.skipString(),yield*Ct(t,2),e>=x.stream2&&(yield*n(x.stream2,Ct(t,1))),yield*zt(t,function*(){
-    yield*t.skip(Gv+eu),yield*t.length()}),yield*zt(t,function*(){yield*t.skipString(),yield*t.skip(eu),e>=x.stream3&&(yield*n(x.stream3,t.skip(eu))),yield*qv(t)}),
-    e>=x.stream5&&(yield*n(x.stream5,qv(t)))}function*qv(t){let e=yield*t.length();return yield*t.skip(Gv*e),e>0}function*OP(t){yield*Ct(t,2),yield*zt(t,function*(){
+    yield*t.skip(qv+eu),yield*t.length()}),yield*zt(t,function*(){yield*t.skipString(),yield*t.skip(eu),e>=x.stream3&&(yield*n(x.stream3,t.skip(eu))),yield*Vv(t)}),
+    e>=x.stream5&&(yield*n(x.stream5,Vv(t)))}function*Vv(t){let e=yield*t.length();return yield*t.skip(qv*e),e>0}function*OP(t){yield*Ct(t,2),yield*zt(t,function*(){
     yield*t.skipString(),yield*zt(t,function*(){yield*t.skipString(),yield*Ct(t,2)})}),yield*Ct(t,2)}var kP=[x.valkeyHashWithTtls,x.hashWithTtls,x.hashListpackWithTtls];
     function*PP(t,e,n){let r=e===x.valkeyHashWithTtls?0:yield*t.time();if(e===x.hashListpackWithTtls)return IP(yield*t.string(),n);let s=yield*t.length();n.count?.(
     s);for(let o=s;o>0;o--){let i=e===x.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),d=t.stringNow()??(yield*t.string());if(e===x.hashWithTtls)
-    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function IP(t,e){let n=[...Uv(t)];if(n.length%3!==0)throw new V("a hash has\
+    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function IP(t,e){let n=[...Wv(t)];if(n.length%3!==0)throw new V("a hash has\
      an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var nu=class extends jr{*skipString(){yield*(yield*this.
-    peek())===TP?this.string():super.skipString()}},TP=195;async function Xv(t,e){let n=new nu,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){Jd(yield*n.take(Tr));
+    peek())===TP?this.string():super.skipString()}},TP=195;async function Kv(t,e){let n=new nu,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){Jd(yield*n.take(Tr));
     let a=0;for(let c=yield*n.peek();c!==te.end;c=yield*n.peek())c>=te.lowest?a+=yield*_P(n,c):(yield*NP(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
     n.position-1;if(d>je)throw new V("the end marker is not at the end");r={...r,isWholeDump:d===je}}let i=o();try{for await(let a of t)if(n.feed(Buffer.from(a)),i.
     next().done)break;return r}catch(a){if(!(a instanceof V||a instanceof Un))throw a;return s}}function*_P(t,e){if(e!==te.sizes)return yield*bP(t),0;yield*t.skip(1);
-    let n=yield*t.length();return yield*t.length(),n}function*NP(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===x.module?(yield*Yv(t),yield*Kv(t)):
-    kP.includes(n)?yield*PP(t,n,{field:()=>{}}):yield*EP(t,n),t.position-e===3)throw new V("the dump is filled with zeros")}async function zv(t,e,n){let r=n.map(i=>({end:i,sharedBytes:Math.max(0,i.bytes-Po),bytes:0,isExact:!1})),s=({epoch:i,offset:a,bytes:d})=>{for(let c of r){let l=i-
+    let n=yield*t.length();return yield*t.length(),n}function*NP(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===x.module?(yield*Gv(t),yield*Yv(t)):
+    kP.includes(n)?yield*PP(t,n,{field:()=>{}}):yield*EP(t,n),t.position-e===3)throw new V("the dump is filled with zeros")}async function Xv(t,e,n){let r=n.map(i=>({end:i,sharedBytes:Math.max(0,i.bytes-Po),bytes:0,isExact:!1})),s=({epoch:i,offset:a,bytes:d})=>{for(let c of r){let l=i-
     c.end.epoch||a-c.end.offset;if(l<0)continue;let u=Math.max(0,d-Po),p=l===0||c.end.hasGap?Math.min(u,c.sharedBytes):0;c.sharedBytes-=p,c.bytes+=u-p,c.isExact||=l===
     0}},o=new Bn(e,s);for(let i of t)i.path?await o.scan(i.path,i):o.skip(i.end-i.start);return s(o.position),r.map(({bytes:i,isExact:a})=>({bytes:i,isExact:a}))}async function ru(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await $e(t,"",e),c=await LP(r),l=FP(t.path,s,n||e===void 0),u=[...i===
     void 0?[]:[`Damage: ${i}.`],...c.report,...l.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The files do not \
     show how up to date they are."],p=Dn({base:hn,increments:[yn]});return{report:u,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(l.unreadableBytes??
-    0),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,writesAfter:f=>zv(l.parts,e,f),async write(f){await J((0,Mn.join)(f,hn),Qv(c)),await J((0,Mn.join)(f,yn),
-    Qv(l)),await J((0,Mn.join)(f,ve),p)}}}async function*Qv({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:ot(e.path,e)}async function LP(t){if(t===void 0)
+    0),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,writesAfter:f=>Xv(l.parts,e,f),async write(f){await J((0,Mn.join)(f,hn),zv(c)),await J((0,Mn.join)(f,yn),
+    zv(l)),await J((0,Mn.join)(f,ve),p)}}}async function*zv({pieces:t}){for(let e of t)yield*Buffer.isBuffer(e)?[e]:ot(e.path,e)}async function LP(t){if(t===void 0)
     return{pieces:Gd(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Mn.basename)(t),{size:n}=await v.stat(t);if(await DP(
     t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=ot(t,{start:0,end:await no(t)}),{end:s,keys:o,announcedKeys:i,
-    isWholeDump:a}=await Xv(r,n);if(o===0)return{pieces:Gd(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat([Buffer.of(te.end),Buffer.alloc(je)]),c=a?`all\
+    isWholeDump:a}=await Kv(r,n);if(o===0)return{pieces:Gd(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat([Buffer.of(te.end),Buffer.alloc(je)]),c=a?`all\
      ${o} keys are readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys are readable. MISSING: ${i-o} keys, and all da\
     tabases after byte ${s}.`,l=Math.max(n-s-d.length,Math.round((i-o)*(s/o+25)),0);return{pieces:[{path:t,start:0,end:s},d],report:[`${e}: ${c}`],unreadableBytes:l}}
     async function DP(t,e){let n=new Va(Buffer.alloc(je));for await(let r of ot(t,{start:0,end:e}))n.add(r);try{return n.check(),!0}catch(r){if(r instanceof V)return!1;
@@ -2139,21 +2133,26 @@ data:
     (E,_)=>E+_.end-_.start,0);for(let E of b)o.push(`${d}: MISSING: the writes in bytes ${E.start} to ${E.end} of ${A}.`);p&&!u?o.push(`${d}: ALTERED: the checksum \
     does not match, so at least one write is wrong.`):b.length===0&&o.push(`${d}: intact.`),i||=n&&b.length>0}return{pieces:r,parts:s,report:o,unreadableBytes:a}}var jP=1.5,Ps=100,$P=3e3;async function He(t){let{known:e,memory:n,...r}=Yi(await dr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
     volume yet. See its log.");let{phase:s}=r.incarnation;return{...r,known:e,own:n?.member.report,peers:Object.values(e.agents).map(({report:o})=>o),info:e.server.
-    state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function Zv(t,e){let n=await He(t),r=({info:s})=>s?.linkUp&&
-    s.offset<e;for(let s=0;r(n)&&s<$P;s+=Ps)await(0,Jv.setTimeout)(Ps),n=await He(t);return n}async function Ya(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=WP(
+    state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function Jv(t,e){let n=await He(t),r=({info:s})=>s?.linkUp&&
+    s.offset<e;for(let s=0;r(n)&&s<$P;s+=Ps)await(0,Qv.setTimeout)(Ps),n=await He(t);return n}async function Ya(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=WP(
     t,e)??await UP(t,e,n),d=a?.epoch?{...a,lineage:r.epochRecord?.term.lineage}:void 0,c=(0,Ga.join)(t.dataDir,"redis"),l=(await zn(c)).map(async({name:p})=>({name:p,
     bytes:await rs(c,[p])})),u=s?.term.isWritable?"master":"head";return{state:Wo(JSON.stringify([d,i,o.map(({ordinal:p})=>p)])),server:s?.isLeading?u:r.server.state===
     "running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:d,kept:await Promise.all(l)}}function WP({ordinal:t},{known:e,
     own:n,info:r}){let{epochRecord:s,server:o}=e;if(!s||!r||r.loading||o.run===void 0)return;let{epoch:i=0,stream:a,file:d}=n?.position??rn(s,t,{run:o.run,info:r})??
     {};if(!(!a||r.streamOffset===void 0&&!s.term.isWritable))return{epoch:i,stream:a,isLive:!0,mark:d?.epoch===i?d:void 0,keys:r.keys,findings:[]}}async function UP(t,{
-    known:{epochRecord:e},own:n,info:r},s){let o=await tw(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await BP(t.dataDir,
+    known:{epochRecord:e},own:n,info:r},s){let o=await ew(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await BP(t.dataDir,
     a),u={file:c,received:l,isOutdated:!1,isSynced:!1},p=e?Xe(e,t.ordinal,u).received:l,f=d.isDamaged||!i.there||n?.position?.isUnreadable,m=r&&!r.loading&&!r.hasStoppedAof&&
     !f,y=Math.max(1,e?.term.isWritable?e.term.epoch:0),S=a.format==="snapshot"?i.position.offset:0,w=i.repair==="shortened"&&i.fault===void 0;return{epoch:p?.epoch??
     c?.epoch??y,stream:p&&{id:p.id,offset:p.offset,since:p.since},mark:p?void 0:c??(S>0?{offset:S,bytes:0}:void 0),idleFrom:d.idleFrom,incarnation:qt(t.dataDir)?.id,
     forcedIn:e?.term.forcedIn,keys:m?r.keys:void 0,lastWrite:i.repair?void 0:await HP(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,findings:[
-    ...w?["MISSING: the writes at the end of a file."]:[],...ew(d)]}}async function BP(t,e){if(!Ur(t))return;let n=await $e(e,""),r=n.increments.map(s=>s.hasGap?{...s,
-    end:s.size}:s);return Co(t,{...n,increments:r})}function ew({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.test(e))}async function tw({dataDir:t,persistent:e,
+    ...w?["MISSING: the writes at the end of a file."]:[],...Zv(d)]}}async function BP(t,e){if(!Ur(t))return;let n=await $e(e,""),r=n.increments.map(s=>s.hasGap?{...s,
+    end:s.size}:s);return Co(t,{...n,increments:r})}function Zv({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.test(e))}async function ew({dataDir:t,persistent:e,
     snapshots:n},{stopsAtDamage:r}){let s=new qn(t,e,n),o=qt(t)?.id,{data:i}=await s.read("",void 0,o),a=i.there?await ue(t):s.damagedSource();return a&&{data:i,source:a,
+    plan:await ru(a,tw(t),r)}}function tw(t){let{id:e,writer:n}=qt(t)??{};return n?.role==="standby"&&!n.migration?n.follows:e}async function ur(t,e){let{dataDir:n}=t;
+    if(e.copy!==void 0)return ru(await Sf(n,e.copy),tw(n),e.stopsAtDamage);let r=await ew(t,e);if(!r)throw new Error("This server has no data files.");return r.plan}
+    async function HP({format:t,path:e}){let n=t==="snapshot"?void 0:(await gt(e)).increments.at(-1);return(await(0,qa.stat)((0,Ga.join)(e,n??""))).mtime.toISOString()}
+    async function nw(t,e){let n=await ur(t,e),r=await(0,qa.readFile)((0,Ga.join)(t.configDir,"redis.conf"),"utf8"),s=await Nv(t,r,n),{known:o,info:i,workload:a}=await He(
+    t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The server is loading its data.");let d=t.memory-jP*(a?.usedMemory??t.memory);return{
 immutable: true
 ---
 apiVersion: v1
@@ -2170,72 +2169,67 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-agent-ebc156b8
+  name: quickstart-agent-445617bb
 data:
   agent.cjs.part3: |
-    plan:await ru(a,nw(t),r)}}function nw(t){let{id:e,writer:n}=qt(t)??{};return n?.role==="standby"&&!n.migration?n.follows:e}async function ur(t,e){let{dataDir:n}=t;
-    if(e.copy!==void 0)return ru(await Sf(n,e.copy),nw(n),e.stopsAtDamage);let r=await tw(t,e);if(!r)throw new Error("This server has no data files.");return r.plan}
-    async function HP({format:t,path:e}){let n=t==="snapshot"?void 0:(await gt(e)).increments.at(-1);return(await(0,qa.stat)((0,Ga.join)(e,n??""))).mtime.toISOString()}
-    async function rw(t,e){let n=await ur(t,e),r=await(0,qa.readFile)((0,Ga.join)(t.configDir,"redis.conf"),"utf8"),s=await Cv(t,r,n),{known:o,info:i,workload:a}=await He(
-    t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The server is loading its data.");let d=t.memory-jP*(a?.usedMemory??t.memory);return{
-    command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:ew(n)}}var Qa=require("node:fs"),dw=require("node:path"),iu=require("node:timers/promises");var iw=require("node:timers/promises");var Ka=require("node:crypto");function Xa(t,e){return(0,Ka.createHmac)("sha256",e).update(t).digest("hex")}function sw(t,e,n){return Xa(`switchover ${t} ${e}`,n)}
+    command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:Zv(n)}}var Qa=require("node:fs"),aw=require("node:path"),iu=require("node:timers/promises");var ow=require("node:timers/promises");var Ka=require("node:crypto");function Xa(t,e){return(0,Ka.createHmac)("sha256",e).update(t).digest("hex")}function rw(t,e,n){return Xa(`switchover ${t} ${e}`,n)}
     function su(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Ka.timingSafeEqual)(n,r)}var VP=1e4;async function za(t,...e){let n=await Ye(t,e,VP);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${Ne(n)}`)}
-    async function Is(t){return Wu(String(await za(t,"INFO")))}var jY=64*1024;var HY=2**20;var ow=100,qP=6e4;async function aw(t){let e=await Is(t);await Oa(()=>za(t,"BGSAVE"),{delayMs:ow,timeoutMs:qP});let n=await Is(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Is(
-    t))await(0,iw.setTimeout)(ow);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var cw=3e4,ou="another recovery is running on this server.";function be(t){return new Error(`Nothing was done, because ${t}`)}async function lw(t,e,n){let r=await He(
+    async function Is(t){return Wu(String(await za(t,"INFO")))}var jY=64*1024;var HY=2**20;var sw=100,qP=6e4;async function iw(t){let e=await Is(t);await Oa(()=>za(t,"BGSAVE"),{delayMs:sw,timeoutMs:qP});let n=await Is(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Is(
+    t))await(0,ow.setTimeout)(sw);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var dw=3e4,ou="another recovery is running on this server.";function be(t){return new Error(`Nothing was done, because ${t}`)}async function cw(t,e,n){let r=await He(
     t),{own:s,known:o,isWritable:i,isCandidate:a}=r,{state:d,data:c}=await Ya(t,r,n);if(d!==e)throw be("the data or the set of running pods has changed. Run the com\
     mand again.");if(i&&!a&&(YP(r)||o.server.state!=="waiting"))throw be("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&Vr(s,Ts(r).slice(
-    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await ur(t,n):void 0;return pw(t,r,u,!c)}async function uw(t,e){if(!t.persistent)
-    throw be("a topology without persistence cannot keep its current data.");let n=await He(t),r=await ur(t,e);if(t.snapshots&&n.info?.keys&&!await aw(Wa(t,"redis",
-    "agent")))throw be("the server could not save its current data. Free space on its volume.");return pw(t,n,r,!1)}async function pw(t,e,n,r){let{runDir:s,dataDir:o}=t,
-    i=()=>(0,Qa.existsSync)(Ue(s));if(i())throw be(ou);e.own?.server==="recovering"?await au(t):await mw(t,e);let a=Math.max(0,...Ts(e).map(({term:c})=>c.epoch));await(n?
+    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await ur(t,n):void 0;return uw(t,r,u,!c)}async function lw(t,e){if(!t.persistent)
+    throw be("a topology without persistence cannot keep its current data.");let n=await He(t),r=await ur(t,e);if(t.snapshots&&n.info?.keys&&!await iw(Wa(t,"redis",
+    "agent")))throw be("the server could not save its current data. Free space on its volume.");return uw(t,n,r,!1)}async function uw(t,e,n,r){let{runDir:s,dataDir:o}=t,
+    i=()=>(0,Qa.existsSync)(Ue(s));if(i())throw be(ou);e.own?.server==="recovering"?await au(t):await fw(t,e);let a=Math.max(0,...Ts(e).map(({term:c})=>c.epoch));await(n?
     GP(t,n,a):Fo(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!Ff(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
-    void 0}))throw be(ou);if(e.isWritable)return a;if(await vw(t,({own:c})=>c?.hasOverride||!i()),!i())throw be("the data or the set of running pods has changed. Ru\
-    n the command again.");return a}function GP(t,e,n){return If(t.dataDir,async r=>{if(await e.write(r),fw(await He(t),n)!==void 0)throw be("a master was elected i\
-    n the meantime. Run the command again.");if((0,Qa.existsSync)(Ue(t.runDir)))throw be(ou)})}function fw(t,e){return Ts(t).map(({term:r})=>r).find(r=>r.isWritable&&
+    void 0}))throw be(ou);if(e.isWritable)return a;if(await Sw(t,({own:c})=>c?.hasOverride||!i()),!i())throw be("the data or the set of running pods has changed. Ru\
+    n the command again.");return a}function GP(t,e,n){return If(t.dataDir,async r=>{if(await e.write(r),pw(await He(t),n)!==void 0)throw be("a master was elected i\
+    n the meantime. Run the command again.");if((0,Qa.existsSync)(Ue(t.runDir)))throw be(ou)})}function pw(t,e){return Ts(t).map(({term:r})=>r).find(r=>r.isWritable&&
     r.epoch>e&&r.master!==void 0)?.master}function YP(t){return Ts(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function Ts({own:t,peers:e}){return t?[t,...e.filter(
-    n=>vt(n,t.term.lineage))]:[]}async function mw(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await gv(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
+    n=>vt(n,t.term.lineage))]:[]}async function fw(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await yv(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
     servers.length,"agents"];if(!(s>o/2))throw be(`only ${s} of ${o} ${i} reply, and a promotion needs a majority. Start the other pods, if necessary with empty vol\
-    umes.`)}async function hw(t){(await He(t)).incarnation?.phase==="receiving"&&q(Ue(t.runDir))}async function yw(t,e,n){let r=performance.now()+(n?0:cw);for(let s=!0;s;await(0,iu.setTimeout)(
-    Ps)){s=(0,Qa.existsSync)(Ue(t.runDir))||performance.now()<r;let o=await He(t),i=fw(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(
-    "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function gw(t,e){let n=await He(t),{phase:r,attached:s,
+    umes.`)}async function mw(t){(await He(t)).incarnation?.phase==="receiving"&&q(Ue(t.runDir))}async function hw(t,e,n){let r=performance.now()+(n?0:dw);for(let s=!0;s;await(0,iu.setTimeout)(
+    Ps)){s=(0,Qa.existsSync)(Ue(t.runDir))||performance.now()<r;let o=await He(t),i=pw(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(
+    "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function yw(t,e){let n=await He(t),{phase:r,attached:s,
     load:o}=n.incarnation??{},i=Ts(n).some(a=>a!==n.own&&(a.isLeading||a.isPreparing));if(r!=="receiving"||i)throw be("the topology is changing its head or its phas\
     e. Run the command again.");if(s)throw be("a mover, a bridge or a restore Job is still attached. Use 'cdkrs cutover' or 'cdkrs promote', or stop that pod and wa\
     it 30 s.");if(o&&o.state!=="complete"&&!e){let a=o.problem===void 0?"":` (${o.problem})`;throw be(`the copy of ${o.source} is incomplete${a}. Add --incomplete t\
-    o use the partial data.`)}await mw(t,n),await Sw(t,({incarnation:a})=>a?.phase!=="receiving")}async function au(t){let e=({own:n})=>n?.server!=="recovering";if(e(
-    await He(t)))throw be("this pod is not waiting for the other agents' reports.");await Sw(t,e)}async function Sw(t,e){let n=(0,dw.join)(t.runDir,"promote");Y(n,""),
-    await vw(t,e).finally(()=>q(n))}async function vw(t,e){let n=performance.now()+cw;for(;!e(await He(t));){if(performance.now()>n)throw be("the agent has not acce\
-    pted the request. See its log.");await(0,iu.setTimeout)(Ps)}}async function bw(t,e){let[n="",r]=e.filter(a=>!a.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>Ya(t,await Zv(t,Number(
-    r??0)),s),"count-writes":async()=>(await ur(t,s)).writesAfter(JSON.parse(`${r}`)),"prepare-count":()=>rw(t,{...s,copy:r}),"end-count":()=>Lv(t.dataDir),choose:()=>lw(
-    t,`${r}`,s),restore:()=>uw(t,{...s,copy:`${r}`}),withdraw:()=>hw(t),result:()=>yw(t,Number(r),e.includes("--chosen")),"end-import":()=>gw(t,e.includes("--incomp\
+    o use the partial data.`)}await fw(t,n),await gw(t,({incarnation:a})=>a?.phase!=="receiving")}async function au(t){let e=({own:n})=>n?.server!=="recovering";if(e(
+    await He(t)))throw be("this pod is not waiting for the other agents' reports.");await gw(t,e)}async function gw(t,e){let n=(0,aw.join)(t.runDir,"promote");Y(n,""),
+    await Sw(t,e).finally(()=>q(n))}async function Sw(t,e){let n=performance.now()+dw;for(;!e(await He(t));){if(performance.now()>n)throw be("the agent has not acce\
+    pted the request. See its log.");await(0,iu.setTimeout)(Ps)}}async function ww(t,e){let[n="",r]=e.filter(a=>!a.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>Ya(t,await Jv(t,Number(
+    r??0)),s),"count-writes":async()=>(await ur(t,s)).writesAfter(JSON.parse(`${r}`)),"prepare-count":()=>nw(t,{...s,copy:r}),"end-count":()=>Cv(t.dataDir),choose:()=>cw(
+    t,`${r}`,s),restore:()=>lw(t,{...s,copy:`${r}`}),withdraw:()=>mw(t),result:()=>hw(t,Number(r),e.includes("--chosen")),"end-import":()=>yw(t,e.includes("--incomp\
     lete")),admit:()=>au(t),delete:()=>KP(t,`${r}`)};if(!Object.hasOwn(o,n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);let[i]=Ot({unmet:{
-    newerFormat:await Ha(t.dataDir)}});if(i)throw new Error(`${i.message} ${Pm.VolumeTooNew.fix}`);return await o[n]?.()??{}}async function KP({dataDir:t},e){if(!(await zn(
-    (0,ww.join)(t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await Rt(t,e)}var Ew=require("node:crypto"),Aw=require("node:path"),Mw=require("node:timers/promises");async function xw(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Ew.randomUUID)(),
-    o=(0,Aw.join)(t.runDir,Bs);if(!Hs(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
-    now();for(;performance.now()-i<4e4;){await(0,Mw.setTimeout)(250);let d=(await dr(t).then(Yi,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
+    newerFormat:await Ha(t.dataDir)}});if(i)throw new Error(`${i.message} Apply the newer release first.`);return await o[n]?.()??{}}async function KP({dataDir:t},e){
+    if(!(await zn((0,vw.join)(t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await Rt(t,e)}var Rw=require("node:crypto"),Ew=require("node:path"),Aw=require("node:timers/promises");async function Mw(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Rw.randomUUID)(),
+    o=(0,Ew.join)(t.runDir,Bs);if(!Hs(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
+    now();for(;performance.now()-i<4e4;){await(0,Aw.setTimeout)(250);let d=(await dr(t).then(Yi,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
     now()-i>5e3&&N(o)?.includes(s))return q(o),{id:s,outcome:"refused",reason:"the agent did not read the request in time"}}throw new Error(`The agent reported no r\
     esult within ${4e4/1e3} s. It may have been restarted.`)}var Ja=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
     this.real())-this.stalledMs}realNow(){return this.real()}wallClockOffset(){let e=this.real(),n=Date.now()-e;return this.real()-e<50?n:void 0}expect(e){this.due=
     e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),
-    e}};function Ow(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...vu(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Wo(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var du=require("node:timers/promises");function kw(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var zP=32,QP=kw("agent",process.stderr);function Pe(t){QP({event:t.name,...t.fields,message:Ap(t)})}var Za=class{constructor(e,n=Pe){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
+    e}};function xw(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...vu(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Wo(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var du=require("node:timers/promises");function Ow(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
+    `)}}var zP=32,QP=Ow("agent",process.stderr);function Pe(t){QP({event:t.name,...t.fields,message:Ap(t)})}var Za=class{constructor(e,n=Pe){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
     waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<
     ma)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.size>zP&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},
-    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var Pw=500,JP="the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password \
+    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var kw=500,JP="the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password \
     within two minutes",ZP="the internal password is missing. Create the Secret of internalSecret (NAME-internal-auth by default) with the keys 'password' and 'veri\
-    fication'. With standbyOf, copy it from the other site";async function Iw(t,e){for(let{id:n,file:r}of t.users.filter(({name:s})=>s==="default"))await _w(r,JP,e,
-    ({value:s})=>s??t.hashesOf(n)[0])}function Tw(t,e){let n=r=>Dt.load(t.passwordsDir,r);return _w(t.internalPasswordFile,ZP,e,n)}async function _w(t,e,n,r){for(;;){
-    let s=_e(t),o=r(s);if(o!==void 0)return o;s.missing?n.set("agent",e):n.set("agent",`password: ${s.fault}`,"error"),await(0,du.setTimeout)(Pw)}}async function Nw(t,e){
-    let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=tr(n.dir,Zn(t,n));if(o)return t.exporter!==void 0&&Ze(t)&&!yy(o,s)&&Pe(W(`certifica\
+    fication'. With standbyOf, copy it from the other site";async function Pw(t,e){for(let{id:n,file:r}of t.users.filter(({name:s})=>s==="default"))await Tw(r,JP,e,
+    ({value:s})=>s??t.hashesOf(n)[0])}function Iw(t,e){let n=r=>Dt.load(t.passwordsDir,r);return Tw(t.internalPasswordFile,ZP,e,n)}async function Tw(t,e,n,r){for(;;){
+    let s=_e(t),o=r(s);if(o!==void 0)return o;s.missing?n.set("agent",e):n.set("agent",`password: ${s.fault}`,"error"),await(0,du.setTimeout)(kw)}}async function _w(t,e){
+    let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=tr(n.dir,Zn(t,n));if(o)return t.exporter!==void 0&&Ze(t)&&!hy(o,s)&&Pe(W(`certifica\
     te: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new Ri({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"e\
-    rror"),await(0,du.setTimeout)(Pw)}}var Bw=require("node:timers/promises");function $(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ve(t,e,n){return{...$(t,e,n),type:"counter"}}function cu(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
+    rror"),await(0,du.setTimeout)(kw)}}var Uw=require("node:timers/promises");function $(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ve(t,e,n){return{...$(t,e,n),type:"counter"}}function cu(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
     ([a,d,c=""])=>`${t}${r}${c}${eI(a)} ${d}`)]).join(`
     `)}
     `}function Qt(t){return t?1:0}function eI(t){let e=Object.entries(t).map(([n,r])=>`${n}="${tI(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function tI(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function Cw(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=L(e,i-me);return cu("redis_sentinel_agent_",[Dw(),Fw(o),...o.workload?
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function Nw(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=L(e,i-me);return cu("redis_sentinel_agent_",[Lw(),Dw(o),...o.workload?
     rI(o.workload):[],...e.plan.hasServer?sI(t):[],...nI(e.incarnation?.record),$("sentinels_reachable","Number of Sentinels that have reported a master in the last\
      five seconds.",d.answered),$("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",d.master===void 0?0:d.votes),
-    $("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...jw(iI(t)),$("last_switchover_seconds","How long writes were\
+    $("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...Fw(iI(t)),$("last_switchover_seconds","How long writes were\
      paused in the last switchover.",ed(n.switchover.lastMs)),Ve("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.
     failovers),$("last_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?[[{reason:r.
     lastFailover.reason},r.lastFailover.at/1e3]]:[]),$("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",ed(n.failover.
@@ -2243,10 +2237,10 @@ data:
     d. This time does not count towards timeouts.",s.stalledMs/1e3),$("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/1e3),Ve(
     "decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),$("certificate_expires_timest\
     amp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),$("resident_memory_bytes","Resident memory of the agent.",process.
-    memoryUsage.rss())])}function Lw(t,e,n){return cu("redis_sentinel_agent_",[Dw(),Fw(t),...jw([...e].map($w(n)))])}function Dw(){return $("build_info","Always 1. \
+    memoryUsage.rss())])}function Cw(t,e,n){return cu("redis_sentinel_agent_",[Lw(),Dw(t),...Fw([...e].map(jw(n)))])}function Lw(){return $("build_info","Always 1. \
     The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function nI(t){return[$("phase","1 for the topology's current phase (such as ac\
     tive), otherwise 0. Read from this pod's volume.",Qo.map(e=>[{phase:e},Qt(t?.phase===e)])),$("load_failed","Whether importing the topology's data has failed.",Qt(
-    t?.phase==="receiving"&&t.load?.state==="failed"))]}function Fw(t){let e=new Map(Ot(t).map(({type:n,reason:r})=>[n,r]));return $("condition","Whether the condit\
+    t?.phase==="receiving"&&t.load?.state==="failed"))]}function Dw(t){let e=new Map(Ot(t).map(({type:n,reason:r})=>[n,r]));return $("condition","Whether the condit\
     ion in the type label is true for this pod. If so, the reason label names the cause.",kc.map(n=>[{type:n,reason:e.get(n)??""},Qt(e.has(n))]))}function rI({usedMemory:t,
     maxmemory:e,clients:n,counters:r}){return[$("server_memory_used_bytes","Memory that counts towards maxmemory.",t),$("server_maxmemory_bytes","The maxmemory sett\
     ing of the server.",e),$("server_clients","Number of connections that count towards maxclients.",n),Ve("server_commands_total","Number of commands that the serv\
@@ -2264,10 +2258,10 @@ data:
     tes","Free space on the data volume.",o?.available)]}function oI(t,e){if(e?.role!=="master")return[];let n=t.replicas.filter(({isOnline:s})=>s),r=s=>n.map(o=>[{
     ordinal:String(o.ordinal)},s(o)]);return[$("replicas_in_sync","Number of connected replicas whose lag is within the limit.",n.filter(({isAcknowledging:s,isLagging:o})=>s&&
     !o).length),$("replica_lag_seconds","Age of the oldest write that each replica lacks.",r(({lagMs:s})=>s/1e3)),$("replica_behind_bytes","Bytes of the replication\
-     stream that each replica has not acknowledged.",r(s=>Math.max(0,e.offset-s.offset)))]}function jw(t){return[$("waiting","1 for each component of this pod that \
+     stream that each replica has not acknowledged.",r(s=>Math.max(0,e.offset-s.offset)))]}function Fw(t){return[$("waiting","1 for each component of this pod that \
     is waiting, with the reason as a label.",t.map(([e])=>[e,1])),$("waiting_seconds","How long a component of this pod has been waiting. A change of reason does no\
-    t reset it.",t)]}function iI({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map($w(n))}function $w(t){return([e,{reason:n,
-    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function ed(t){return t===void 0?void 0:t/1e3}function Ww(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return aI(t,e);if(t==="sentinel")return Jt(uI(e,r));let o=Jt(cI(e,r));
+    t reset it.",t)]}function iI({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(jw(n))}function jw(t){return([e,{reason:n,
+    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function ed(t){return t===void 0?void 0:t/1e3}function $w(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return aI(t,e);if(t==="sentinel")return Jt(uI(e,r));let o=Jt(cI(e,r));
     return o?{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"}:t==="redis"?Jt(lI(e,n)):t==="master"?pI(e,n,r):fI(e,n,r)}function aI(t,e){let{plan:n,servers:r}=e;
     if(t==="sentinel"||t==="replica"&&dI(e))return;if(t!=="redis")return La;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:Jt(`the server does n\
     ot reply (${s})`)}function dI(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?
@@ -2285,29 +2279,29 @@ data:
     r`);if(!(s.votes>=o))return Jt(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function fI(t,e,n){let{plan:r}=t,s=t.servers.get(
     r.me)?.info;if(s?.role!=="replica")return xn("the server is the master");if(e.member.report?.replication?.lagging.includes(r.ordinal))return xn("the lag exceeds\
      maxLag");let o=L(t,n-me).master;return o===s.master?void 0:Jt(`the replica replicates from ${s.master}, but the Sentinels report ${o} as master`)}function xn(t){
-    return{reason:t,certain:!0}}function Jt(t){return t===void 0?void 0:{reason:t,certain:!1}}var mI=3e4,hI={reason:"the pod does not accept clients yet",certain:!1};function Hw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
+    return{reason:t,certain:!0}}function Jt(t){return t===void 0?void 0:{reason:t,certain:!1}}var mI=3e4,hI={reason:"the pod does not accept clients yet",certain:!1};function Bw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
     reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),l=c?t.realNow()-c.decidedAt:0;return l>mI?`no decision for ${Math.round(l/1e3)} s`:
-    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let l=a();if(!l)return{reason:d(),certain:!1};let u=Ww(c,l.observed,l.memory,t.now());if(c==="sentinel"&&!M(
+    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let l=a();if(!l)return{reason:d(),certain:!1};let u=$w(c,l.observed,l.memory,t.now());if(c==="sentinel"&&!M(
     l.observed))return u;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return u??(p?.isOpen===!1?hI:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
-    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,Bw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:l}=s;
-    if(!c)return Lw({unmet:l},e.reasons,t.realNow());let{observed:u,memory:p,decision:f,counters:m}=c,y={...Uw(c,r),unmet:l};return Cw({observed:u,memory:p,decision:f,
+    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,Uw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:l}=s;
+    if(!c)return Cw({unmet:l},e.reasons,t.realNow());let{observed:u,memory:p,decision:f,counters:m}=c,y={...Ww(c,r),unmet:l};return Nw({observed:u,memory:p,decision:f,
     counters:m,clock:t,facts:y,waiting:e.reasons,now:t.now()})},status(){let c=a(),{unmet:l,isTestingSentinel:u}=s;if(!c)return{version:Gi,conditions:Ot({unmet:l}),
-    waiting:e.all()};let{observed:p,memory:f,decision:m}=c,{why:y,needs:S,waiting:w}=m??{},A=c.tasks.passwordRotation.status.text,b={...Uw(c,r),unmet:l};return{version:Gi,
+    waiting:e.all()};let{observed:p,memory:f,decision:m}=c,{why:y,needs:S,waiting:w}=m??{},A=c.tasks.passwordRotation.status.text,b={...Ww(c,r),unmet:l};return{version:Gi,
     conditions:Ot(b),isTestingSentinel:u,workload:b.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.driver.status,waiting:e.all(w),fenced:f.saved.
     fenced,replicaLags:f.lag.replicas.map(({ordinal:E,lagMs:_})=>({ordinal:E,lagMs:Math.round(_)})),isSwitchingOver:f.switchover.current!==void 0,isStopping:p.stopRequestedAt!==
     void 0||f.switchover.stopping!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:Es(f),why:{...Object.fromEntries(y??[]),password:A,
     staleVotes:c.tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(E=>[E.of,E.status]))},...c.tasks.renewal&&{certificate:c.tasks.
     renewal.status},passwords:c.tasks.passwordStates,settingChanges:b.settingChanges,needs:S,known:{...p,servers:Object.fromEntries(p.servers),sentinels:Object.fromEntries(
-    p.sentinels)},memory:f}}}}var yI={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function Uw(t,e){let{observed:n,memory:r,
+    p.sentinels)},memory:f}}}}var yI={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function Ww(t,e){let{observed:n,memory:r,
     clock:s,tasks:o}=t,i=R(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?yI:void 0),{minReplicas:u}=n.plan,p=t.gateway?.
     refusedAt;return{master:i?.role==="master"?{replicasInSync:SI(n,i),minReplicas:u,refusal:l}:void 0,isFenced:r.saved.fenced,replication:i?.role==="master"?gI(n,r):
     void 0,workload:i&&o.workload?.history.status(s.now()),gatewayRefusedSecondsAgo:p===void 0?void 0:(s.now()-p)/1e3,volume:e?.last,certificate:o.renewal?.status,disk:{
     ...d,stalledSeconds:c&&(s.now()-c.since)/1e3},clockStep:a&&{ms:a.ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.
     status,containerMemory:o.memoryLimit?.bytes,maxmemoryLoweredFrom:o.fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role===
     "replica"&&r.member.report?.skipped?o.workload?.rejected.names:void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function gI(t,{
-    lag:e,throttle:n}){return{lagging:e.replicas.filter(({isLagging:r})=>r),limitMs:fs(t.plan),isThrottled:n!==void 0,serversWithoutAgent:Jy(t,e),failoverObstacle:al(
-    t,e)}}function SI({plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=fs(t)).length}function Vw(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var vI=200,wI=er+100;function qw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>EI(d,n.incarnation(),r),i=({request:d})=>xI(d,n.switchover()),a=()=>({
-    status:200,body:wy(n.status()),contentType:"application/json"});return ym({port:t,host:Lt(e),certificate:s,signedPost:{[Vt]:o,[Ag]:i},get:{[Vt]:o,"/livez":()=>ei(
+    lag:e,throttle:n}){return{lagging:e.replicas.filter(({isLagging:r})=>r),limitMs:fs(t.plan),isThrottled:n!==void 0,serversWithoutAgent:Qy(t,e),failoverObstacle:al(
+    t,e)}}function SI({plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=fs(t)).length}function Hw(){let t,e;return{promise:new Promise((r,s)=>{t=r,e=s}),resolve:t,reject:e}}var vI=200,wI=er+100;function Vw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>EI(d,n.incarnation(),r),i=({request:d})=>xI(d,n.switchover()),a=()=>({
+    status:200,body:vy(n.status()),contentType:"application/json"});return ym({port:t,host:Lt(e),certificate:s,signedPost:{[Vt]:o,[Eg]:i},get:{[Vt]:o,"/livez":()=>ei(
     n.livez()),"/startedz":()=>ei(n.startedz()),"/readyz":d=>bI(d,n),"/metrics":()=>n.refresh(vI).then(()=>gm(n.metrics())),"/status":({query:d})=>d.has("refresh")?
     n.refresh(wI).then(a):a()}})}function bI({query:t},e){let n=Gl.find(r=>r===t.get("of"));return n?ei(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Gl.
     join(", ")}, got '${t.get("of")??""}'`}}var RI=2e3;async function EI({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not ins\
@@ -2319,39 +2313,39 @@ data:
     if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await zr(t);return OI(n,String(t.headers[zo]),e)?Hs(e.settings.runDir,gd(r))?{status:202,
     body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The signature is invalid. Check\
      the Job's password."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function OI(t,e,{settings:n,passwords:r,userPasswords:s}){
-    let{used:o,accepted:i=o}=r;return[st(o),st(i),...s.hashesOf(Vu)].some(d=>su(e,sw(n.topology,t,d)))}var td=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){
-    let{promise:s,resolve:o}=Vw(),i=()=>e()&&o();this.checks.add(i),r.once("close",o),await Id(n,s),this.checks.delete(i)}recheck(){for(let e of this.checks)e()}};var Zw=require("node:fs"),Ns=require("node:path"),id=require("node:timers/promises");var kI=50,Gw=2e3,PI=5e3;async function Yw(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&K(m.reply)?m.reply.map(Me):[]).
+    let{used:o,accepted:i=o}=r;return[st(o),st(i),...s.hashesOf(Vu)].some(d=>su(e,rw(n.topology,t,d)))}var td=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){
+    let{promise:s,resolve:o}=Hw(),i=()=>e()&&o();this.checks.add(i),r.once("close",o),await Id(n,s),this.checks.delete(i)}recheck(){for(let e of this.checks)e()}};var Jw=require("node:fs"),Ns=require("node:path"),id=require("node:timers/promises");var kI=50,qw=2e3,PI=5e3;async function Gw(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&K(m.reply)?m.reply.map(Me):[]).
     map(S=>({sender:[S.get("ip"),S.get("port"),S.get("runid")].join(","),isMember:n.includes(S.get("runid")??""),ageMs:Number(S.get("last-hello-message"))})).filter(
     ({isMember:S})=>S)},[s,o]=await Promise.all([t(["SENTINEL","MASTER",e]),r()]),[i]=o.toSorted((m,y)=>y.ageMs-m.ageMs);if(s.kind!=="reply"||!i)return;let{host:a,port:d}=at(
     s.reply).master,c=async()=>(await r()).find(({sender:m})=>m===i.sender)?.ageMs??Number.NaN,l=[i.sender,0,e,a,d,0].join(","),[u,p,f]=await Promise.all([c(),t(["P\
     UBLISH","__sentinel__:hello",l]),c()]);if(!Number.isNaN(u+f)){if(p.kind==="error"||p.kind==="denied")return{isAccepted:!1,reaction:`rejects the agent's hello me\
     ssages (${p.message})`};if(!(p.kind!=="reply"||u<kI))return f<u?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var nd=class{isIgnored=!1;behind;get isPending(){
-    return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<Gw?I(n.get(e.nearest),r-
-    Gw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
-    since>=PI}};var qe=require("node:fs/promises"),lu=require("node:path");var II=["EACCES","EPERM"];async function Kw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=qe.constants;for(let o of[...t,...e]){let i=await _s((0,qe.access)(o,t.includes(o)?n|
+    return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<qw?I(n.get(e.nearest),r-
+    qw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
+    since>=PI}};var qe=require("node:fs/promises"),lu=require("node:path");var II=["EACCES","EPERM"];async function Yw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=qe.constants;for(let o of[...t,...e]){let i=await _s((0,qe.access)(o,t.includes(o)?n|
     r|s:n)),a=II.includes(i)?await(0,qe.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}:${process.getgid?.()}`;return{path:o,owner:`${a.uid}\
-    :${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function Xw(t){let[e,n]=[(0,lu.join)(t,".link-source"),(0,lu.join)(t,".link-target")],r=()=>Promise.allSettled(
+    :${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function Kw(t){let[e,n]=[(0,lu.join)(t,".link-source"),(0,lu.join)(t,".link-target")],r=()=>Promise.allSettled(
     [e,n].map(i=>(0,qe.rm)(i,{force:!0})));await r();let o=await _s((0,qe.writeFile)(e,"",{mode:rt}))===void 0?await _s((0,qe.link)(e,n)):void 0;return await r(),kr(
-    {code:o})?o:void 0}function _s(t){return t.then(()=>{},e=>e.code??e.message)}var od=require("node:fs/promises"),zw=require("node:path"),rd=require("node:timers/promises");var TI=5e3,_I=2.5,NI=10,CI=250,LI=/^(owner|claim) (\S+\/\S+)\n$/,sd=class{constructor(e,n,r=TI){this.pod=n;this.pollMs=r;this.path=(0,zw.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
+    {code:o})?o:void 0}function _s(t){return t.then(()=>{},e=>e.code??e.message)}var od=require("node:fs/promises"),Xw=require("node:path"),rd=require("node:timers/promises");var TI=5e3,_I=2.5,NI=10,CI=250,LI=/^(owner|claim) (\S+\/\S+)\n$/,sd=class{constructor(e,n,r=TI){this.pod=n;this.pollMs=r;this.path=(0,Xw.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
     let{conflict:e}=this;return e&&performance.now()-e.at<NI*this.pollMs?e.pod:void 0}async claim(e){if(await this.write("owner","wx")!=="EEXIST")return;let n=await this.
     readSettled();if(!(n?.isOwner&&n.pod===this.pod)){if(n){if(e(n.pod),await this.write("claim")!==void 0)return;await(0,rd.setTimeout)(_I*this.pollMs);let r=await this.
     readSettled();if(r&&r.pod!==this.pod)return r.pod}await this.write("owner")}}async defend(e){for(;!e?.aborted;){let n=await this.read();n&&n.pod!==this.pod&&(n.
     isOwner&&(this.conflict={pod:n.pod,at:performance.now()}),await this.write("owner")),await(0,rd.setTimeout)(this.pollMs,void 0,{ref:!1})}}async read(){let[,e,n]=LI.
     exec(await(0,od.readFile)(this.path,"utf8").catch(()=>""))??[];return n===void 0?void 0:{isOwner:e==="owner",pod:n}}async readSettled(){return await this.read()??
     (0,rd.setTimeout)(CI).then(()=>this.read())}write(e,n="w"){return _s((0,od.writeFile)(this.path,`${e} ${this.pod}
-    `,{flag:n,mode:432}))}};var Qw=1e3,uu=3,DI=200,FI=5e3,jI=["epoch","incarnation.json"],ad=class{constructor(e){this.settings=e;this.owner=new sd(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new nd;found={};owner;isSentinelTested=!1;get unmet(){
+    `,{flag:n,mode:432}))}};var zw=1e3,uu=3,DI=200,FI=5e3,jI=["epoch","incarnation.json"],ad=class{constructor(e){this.settings=e;this.owner=new sd(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new nd;found={};owner;isSentinelTested=!1;get unmet(){
     let n=this.parts.filter(s=>this.hasRunFile(`${s}.waiting`)).map(s=>`${s}.orders`).find(s=>!this.hasRunFile(s)),{hello:r=this.announcements.isIgnored?"does not a\
     dopt the epoch that the agent announces":void 0}=this.found;return{otherOwner:this.owner.otherOwner,...this.found,hello:r,pipe:n&&(0,Ns.join)(this.settings.runDir,
     n)}}get isTestingSentinel(){return this.announcements.isPending||!this.isSentinelTested&&this.hasRunFile("sentinel.running")}async awaitVolume(e){let{dataDir:n,
-    hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${Jw(u)}`,"error"),await(0,id.setTimeout)(Qw)},i=this.parts.some(u=>this.
-    hasRunFile(`${u}.running`)),a=u=>(0,Ns.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,Ns.join)(n,"redis",le)];for(;;){let u=await Kw(d,jI.map(a)),p=u||i?void 0:await Ha(
+    hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${Qw(u)}`,"error"),await(0,id.setTimeout)(zw)},i=this.parts.some(u=>this.
+    hasRunFile(`${u}.running`)),a=u=>(0,Ns.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,Ns.join)(n,"redis",le)];for(;;){let u=await Yw(d,jI.map(a)),p=u||i?void 0:await Ha(
     n);if(!u&&!p)break;await o({access:u,newerFormat:p})}this.found={};let c=u=>e.set("agent",`checking that ${u} no longer uses this volume`),l=i?void 0:await this.
-    owner.claim(c);for(;l!==void 0;)await o({otherOwner:l});this.owner.defend(),i||await Fv(n),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,passwords:s}=e,
-    o=new Ae(br(e,n.nearest)),[i,a]=[0,0];for(;i<uu;){let d=this.hasRunFile("sentinel.running")?await Yw(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=
+    owner.claim(c);for(;l!==void 0;)await o({otherOwner:l});this.owner.defend(),i||await Dv(n),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,passwords:s}=e,
+    o=new Ae(br(e,n.nearest)),[i,a]=[0,0];for(;i<uu;){let d=this.hasRunFile("sentinel.running")?await Gw(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=
     d.isAccepted?[i+1,0]:[0,a+1]),d?.isAccepted===!1&&a===uu&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=uu?await(0,id.setTimeout)(FI):
-    await(0,id.setTimeout)(this.hasRunFile("sentinel.running")?DI:Qw)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await Xw(
-    this.settings.dataDir);e!==void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},Pe(W(Jw(e)))}get parts(){let{hasServer:e,hasSentinel:n}=this.
-    settings;return[...e?["redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,Zw.existsSync)((0,Ns.join)(this.settings.runDir,e))}};function Jw(t){return Ot({unmet:t})[0]?.
+    await(0,id.setTimeout)(this.hasRunFile("sentinel.running")?DI:zw)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await Kw(
+    this.settings.dataDir);e!==void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},Pe(W(Qw(e)))}get parts(){let{hasServer:e,hasSentinel:n}=this.
+    settings;return[...e?["redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,Jw.existsSync)((0,Ns.join)(this.settings.runDir,e))}};function Qw(t){return Ot({unmet:t})[0]?.
     message.replace(/\.$/,"")??""}var Cs=require("node:net");var $I={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},WI=22,UI=3e5,BI=4,HI=511,dd=class{constructor(e){this.props=e;this.limits=
     {...$I,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/BI)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
@@ -2377,24 +2371,24 @@ data:
     events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;(e.readableEnded?Promise.resolve():
     this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once("close",()=>clearTimeout(r)),e.
     destroySoon()})}};var qI="usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]",tt;async function GI(t){
-    let e=Pu(process.env);if(t.length===0)return YI(e);if(t[0]==="connect"){let n=await yv(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
-    `,()=>process.exit(0));return}if(t[0]==="switchover")return Ls(()=>xw(e,t.slice(1)));if(t[0]==="recover")return Ls(()=>bw(e,t.slice(1)));if(t[0]==="cli-login")return Ls(
-    async()=>Rv(e,t.slice(1)));if(t[0]==="test-password")return Ls(()=>Sv(e,(0,eb.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Ls(()=>Iv(e,Number(t[1])||0));
+    let e=Pu(process.env);if(t.length===0)return YI(e);if(t[0]==="connect"){let n=await hv(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
+    `,()=>process.exit(0));return}if(t[0]==="switchover")return Ls(()=>Mw(e,t.slice(1)));if(t[0]==="recover")return Ls(()=>ww(e,t.slice(1)));if(t[0]==="cli-login")return Ls(
+    async()=>bv(e,t.slice(1)));if(t[0]==="test-password")return Ls(()=>gv(e,(0,Zw.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Ls(()=>Pv(e,Number(t[1])||0));
     if(t.join(" ")!=="status")throw new Error(`${qI}, got '${t.join(" ")}'`);process.stdout.write(await dr(e))}async function Ls(t){try{console.log(JSON.stringify(await t()))}catch(e){
-    console.error(e.message),process.exitCode=1}}async function YI(t){bh(t,Pe);let e=new Ja,n=new Za(()=>e.realNow()),r=new td,s={hasNames:!1},o=[],i=t.hasServer&&t.
-    persistent?new li(t.dataDir):void 0,a=new ad(t),d=Hw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>tt),c=()=>tt?.context.
-    tlsStore?.secureContext;await qw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new Da(()=>fv(d.readyz));t.hasServer&&await l.serve(
-    t.rolePort,t.bind);let u=()=>Yh({settings:t,waiting:k=>n.set("agent",k)}),p=t.tls&&await u();p&&zh(t,p),s.hasNames=!0;let f=new ar(t.passwordsDir,Ft(t));await Iw(
-    f,n);let m=await Tw(t,n),y=await Nw(t,n),S=p??await u();await a.awaitVolume(n),n.clear("agent");let w=mh(t,S),A=Ow(t,w),b=VS(t,S,w,ji(t.runDir)),E=vv(t,y,S),_=new Js(
+    console.error(e.message),process.exitCode=1}}async function YI(t){wh(t,Pe);let e=new Ja,n=new Za(()=>e.realNow()),r=new td,s={hasNames:!1},o=[],i=t.hasServer&&t.
+    persistent?new li(t.dataDir):void 0,a=new ad(t),d=Bw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>tt),c=()=>tt?.context.
+    tlsStore?.secureContext;await Vw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new Da(()=>pv(d.readyz));t.hasServer&&await l.serve(
+    t.rolePort,t.bind);let u=()=>Gh({settings:t,waiting:k=>n.set("agent",k)}),p=t.tls&&await u();p&&Xh(t,p),s.hasNames=!0;let f=new ar(t.passwordsDir,Ft(t));await Pw(
+    f,n);let m=await Iw(t,n),y=await _w(t,n),S=p??await u();await a.awaitVolume(n),n.clear("agent");let w=fh(t,S),A=xw(t,w),b=HS(t,S,w,ji(t.runDir)),E=Sv(t,y,S),_=new Js(
     t,m,f);await Rm(t.dataDir,Pe),tt=new Ca({settings:t,plan:A,passwords:m,tlsStore:y,endpointOf:E,memberNames:b,accounts:_,userPasswords:f,clock:e,log:Pe,changed:()=>tt?.
     changed()},n,()=>{r.recheck(),l.update(),tt&&a.announcements.review(tt.observed,tt.memory.announcement)}),Pe(g("agent-started",{address:A.me,ordinal:A.ordinal,components:`${t.
     hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await tt.start(),t.hasSentinel&&a.testSentinel(tt.context),o.push(...KI(t,tt));for(let k of o)k.start();
-    let G=await ey({settings:t},S);Pe(g("addresses-changed",{names:Object.keys(G).join(","),to:Object.values(G).join(",")})),process.exit(0)}function KI(t,e){let{bind:n,
+    let G=await Zh({settings:t},S);Pe(g("addresses-changed",{names:Object.keys(G).join(","),to:Object.values(G).join(",")})),process.exit(0)}function KI(t,e){let{bind:n,
     serverPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:Pe,stalled:()=>e.stalled()},c=(l,u)=>{let p=Fa(t,l);return p?[new dd(
-    {...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function tb(t){let{message:e,stack:n=""}=t instanceof
+    {...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function eb(t){let{message:e,stack:n=""}=t instanceof
     Error?t:new Error(String(t)),[,r=""]=n.split(`
     `);Pe(W(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await tt?.stop(),process.exit(0)});process.on("uncaughtExce\
-    ption",tb);process.on("unhandledRejection",tb);GI(process.argv.slice(2)).catch(t=>{Pe(W(t.message)),process.exit(1)});
+    ption",eb);process.on("unhandledRejection",eb);GI(process.argv.slice(2)).catch(t=>{Pe(W(t.message)),process.exit(1)});
 immutable: true
 ---
 apiVersion: v1
@@ -2411,7 +2405,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-gateway-a8b7397e
+  name: quickstart-gateway-afde1911
 data:
   gateway.cjs: |
     "use strict";var Ye=require("node:path");var qe=26381;var Ge=6380,H=6381;var Ke=8385;var Xe="relay.json",ze="redis.sock",Je="/drain",Qe="/heartbeat";var Ze=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var dt=require("node:events"),be=require("node:http");var ge=require("node:net"),tt=require("node:tls");function nt(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
@@ -2436,7 +2430,7 @@ data:
     r.end(t.endsWith(`
     `)?t:`${t}
     `)}function ut(r){return{status:r===void 0?200:503,body:r??"ok"}}function pt(r){return{status:200,body:r,contentType:"text/plain; version=0.0.4; charset=utf-8"}}function W(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
-    `)}}function T(r,e,t){return{name:r,type:"gauge",help:e,samples:typeof t=="number"?[[{},t]]:t??[]}}function w(r,e,t){return{...T(r,e,t),type:"counter"}}var V=class{buckets;count=0;sum=0;constructor(e){
+    `)}}function v(r,e,t){return{name:r,type:"gauge",help:e,samples:typeof t=="number"?[[{},t]]:t??[]}}function w(r,e,t){return{...v(r,e,t),type:"counter"}}var V=class{buckets;count=0;sum=0;constructor(e){
     this.buckets=e.map(t=>({bound:t,count:0}))}observe(e){this.count++,this.sum+=e;for(let t of this.buckets)e<=t.bound&&t.count++}family(e,t){let n=[...this.buckets.
     map(({bound:s,count:i})=>[{le:String(s)},i,"_bucket"]),[{le:"+Inf"},this.count,"_bucket"],[{},this.sum,"_sum"],[{},this.count,"_count"]];return{name:e,type:"his\
     togram",help:t,samples:n}}};function ft(r,e){return`${e.filter(({samples:n})=>n.length>0).flatMap(({name:n,type:s,help:i,samples:o})=>[`# HELP ${r}${n} ${i}`,`#\
@@ -2476,17 +2470,17 @@ data:
     `,t);if(n<0)return!1;let s=e.charAt(t),i=mr.includes(s)?-1:vr(e.slice(t,n)),o=n+2;if(_t.includes(s)&&i>=0){if(e.length<o+i+2)return!1;let a=e.slice(o,o+i),c=s===
     "="?a.slice(0,gr):"";o+=i+2,this.strings.push({start:t,end:o,type:s,format:c,value:a.slice(c.length)})}return this.missingValues+=(xt[s]??0)*Math.max(i,0)-1,this.
     position=o,!0}takeReply(){let{input:e,position:t,strings:n}=this,s=this.rewrite(n.map(({value:a})=>a)),i="",o=0;for(let[a,{start:c,end:d,type:l,format:p,value:h}]of n.
-    entries()){if(s[a]===h)continue;let A=p+s[a];i+=`${e.slice(o,c)}${l}${A.length}\r
-    ${A}\r
+    entries()){if(s[a]===h)continue;let T=p+s[a];i+=`${e.slice(o,c)}${l}${T.length}\r
+    ${T}\r
     `,o=d}return this.input=e.slice(t),this.position=0,this.missingValues=1,this.strings=[],i+e.slice(o,t)}};function vr(r){let[e,t]=[r.charAt(0),r.slice(1)];if((_t.
     includes(e)||e in xt)&&yr.test(t))return Number(t);throw new f(`${JSON.stringify(r.slice(0,40))} is not RESP`)}var Rr=/^[\w.:-]*[.:][\w.:-]*$/,br=253,Sr=/^\d{1,5}$/,
     Er=/^((?:master|primary)\d+:name=[^,\n]*,status=\w+,address=)([^,\n]+):(\d+)(?=,)/gm;function Ot(r,e){let t=[...r],[n=""]=r;return n==="message"||n==="pmessage"?
     t[r.length-1]=Tr(r.at(-2),r.at(-1)??"",e):r.length===1&&n.startsWith("# ")?t[0]=n.replace(Er,(s,i,o,a)=>{let c=e({host:o,port:Number(a)},"master");return`${i}${c.
-    host}:${c.port}`}):r.length===2?v(t,0,1,"master",e):Ar(t,e),t}function Ar(r,e){for(let t=0;t<r.length;t+=2){if(r[t]==="master-host"&&r[t+2]==="master-port"&&v(r,
-    t+1,t+3,"master",e),r[t]!=="name"||r[t+2]!=="ip"||r[t+4]!=="port")continue;let n=kt(r[r.indexOf("flags",t+6)+1]?.split(",")??[]),s=n&&v(r,t+3,t+5,n,e);s&&n==="r\
-    eplica"&&(r[t+1]=ve(s))}}function Tr(r,e,t){let n=e.split(" ");if(r==="+switch-master")return v(n,1,2,"master",t),v(n,3,4,"master",t),n.join(" ");let s=kt(n.slice(
-    0,1)),i=s&&v(n,2,3,s,t);return i&&s==="replica"&&(n[1]=ve(i)),n[4]==="@"&&v(n,6,7,"master",t),n.join(" ")}function kt(r){return r.includes("master")||r.includes(
-    "primary")?"master":r.includes("slave")||r.includes("replica")?"replica":r.includes("sentinel")?"sentinel":void 0}function v(r,e,t,n,s){let[i="",o=""]=[r[e],r[t]];
+    host}:${c.port}`}):r.length===2?R(t,0,1,"master",e):Ar(t,e),t}function Ar(r,e){for(let t=0;t<r.length;t+=2){if(r[t]==="master-host"&&r[t+2]==="master-port"&&R(r,
+    t+1,t+3,"master",e),r[t]!=="name"||r[t+2]!=="ip"||r[t+4]!=="port")continue;let n=kt(r[r.indexOf("flags",t+6)+1]?.split(",")??[]),s=n&&R(r,t+3,t+5,n,e);s&&n==="r\
+    eplica"&&(r[t+1]=ve(s))}}function Tr(r,e,t){let n=e.split(" ");if(r==="+switch-master")return R(n,1,2,"master",t),R(n,3,4,"master",t),n.join(" ");let s=kt(n.slice(
+    0,1)),i=s&&R(n,2,3,s,t);return i&&s==="replica"&&(n[1]=ve(i)),n[4]==="@"&&R(n,6,7,"master",t),n.join(" ")}function kt(r){return r.includes("master")||r.includes(
+    "primary")?"master":r.includes("slave")||r.includes("replica")?"replica":r.includes("sentinel")?"sentinel":void 0}function R(r,e,t,n,s){let[i="",o=""]=[r[e],r[t]];
     if(i.length>br||!Rr.test(i)||!Sr.test(o))return;let a=s({host:i,port:Number(o)},n);return r[e]=a.host,r[t]=String(a.port),a}var wr={master:6379,replica:H,sentinel:26379},
     xe=({host:r},e)=>({host:r,port:wr[e]});function Lt(r,e){let t=new Map([...bt(r,e)].map(([n,s])=>[s,n]));return({host:n,port:s},i)=>xe({host:t.get(n)??n,port:s},
     i)}function Nt(r,e){return(t,n)=>{let s=e.map(({servers:l,sentinels:p})=>n==="sentinel"?p:l),i=Math.max(...s.map(l=>l.findIndex(p=>Te(p)===t.host)));if(i<0)return t;
@@ -2511,13 +2505,13 @@ data:
     imit"),this.end(t)}}}measure(e){let t=e.client.writableLength+e.sentinel.writableLength+e.rewriter.bufferedBytes;this.bufferedBytes+=t-e.bufferedBytes,e.bufferedBytes=
     t}end(e){this.sessions.delete(e)&&(this.bufferedBytes-=e.bufferedBytes,e.client.destroy(),e.sentinel.destroy())}};var Nr=1e3;async function Bt(r,e=W("gateway")){let{front:t,bind:n,runDir:s,holdsReplies:i}=r,o=new Map;if(!t)return o;let{external:a,members:c}=t,d={host:n,sentinel:{
     path:(0,Pt.join)(s,mt)},tls:r.tls&&j(r.tls,s)},l=()=>{let h=Rt({...c,runDir:s});if(!h)throw new Error("The agent has not yet resolved the addresses of the membe\
-    rs.");return h},p=(h,A,$,me)=>{let ye=Ir(e,h,$);o.set(h,new K({...d,port:A,maxConnections:$,addressMap:me,onLimit:ye}))};return i&&p("internal",26379,t.maxConnections,
+    rs.");return h},p=(h,T,$,me)=>{let ye=Ir(e,h,$);o.set(h,new K({...d,port:T,maxConnections:$,addressMap:me,onLimit:ye}))};return i&&p("internal",26379,t.maxConnections,
     h=>h&&r.tls?.transition?Lt(c,l()):xe),a&&p("external",qe,a.maxConnections,()=>Nt({...a,hasReadPorts:i},[c,l()])),await Promise.all([...o.values()].map(h=>h.listen())),
     o}function Ir(r,e,t){let n={"connection-limit":`Refused an ${e} client of Sentinel, because ${t} are connected. Raise the memory in resources.gateway and resour\
     ces.sentinel.`,"buffer-limit":`Closed an ${e} client of Sentinel, because its unread data has filled the buffers.`},s=new Map;return i=>{let o=performance.now();
     o-(s.get(i)??-1/0)<Nr||(s.set(i,o),r({event:`sentinel-${i}`,message:n[i]}))}}function Ft(r){return[...r.values()].reduce((e,{dropped:t})=>e+t["connection-limit"],
     0)}function Dt(r){let e=[...r].map(([n,s])=>[{clients:n},s.connections]),t=[...r].flatMap(([n,s])=>Object.entries(s.dropped).map(([i,o])=>[{clients:n,reason:i},
-    o]));return[T("front_connections","Open client connections to Sentinel through the front (the gateway's Sentinel proxy).",e),w("front_dropped_connections_total",
+    o]));return[v("front_connections","Open client connections to Sentinel through the front (the gateway's Sentinel proxy).",e),w("front_dropped_connections_total",
     "Client connections that the front (the gateway's Sentinel proxy) has closed, by reason.",t)]}var Cn=require("node:fs");function z(r){let e=0;for(let s of r){e+=16;for(let i of s)e+=16+Buffer.byteLength(i)}let t=Buffer.allocUnsafe(e),n=0;for(let s of r){n+=t.write(`*${s.length}\r
     `,n,"latin1");for(let i of s)n+=t.write(`$${Buffer.byteLength(i)}\r
     `,n,"latin1"),n+=typeof i=="string"?t.write(i,n):i.copy(t,n),n+=t.write(`\r
@@ -2528,7 +2522,7 @@ data:
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Ut(r){return r.kind!=="silent"?r.message:r.message??`n\
     o reply within ${Math.round(r.afterMs)} ms`}var I=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
-    timeout=setTimeout(t,Math.min(e,this.ms))}};var Wt=["subscribe","psubscribe","ssubscribe"],Mr=["message","pmessage","smessage"],Cr=["CLIENT","REPLY","SKIP"],Pr=1e3,Br=1e4,R=class r{constructor(e,t){this.endpoint=
+    timeout=setTimeout(t,Math.min(e,this.ms))}};var Wt=["subscribe","psubscribe","ssubscribe"],Mr=["message","pmessage","smessage"],Cr=["CLIENT","REPLY","SKIP"],Pr=1e3,Br=1e4,b=class r{constructor(e,t){this.endpoint=
     e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new q((n,s)=>this.receive(n,s),t.
     limits,t.encoding),this.socket=Re(e,n=>this.take(n)),this.socket.on("error",n=>this.end(it(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
     ed",message:"the connection was closed"})),t.idleTimeoutMs&&this.closeWhenIdle(t.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
@@ -2551,7 +2545,7 @@ data:
     pending.splice(0,this.replied),this.replied=0),s?Oe(s,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
     if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Oe(t,e);this.settleReady(e),this.
-    settleClosed(e)}}};async function Vt(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=R.open({...r,connectTimeoutMs:s},{limits:n}),o=await i.send(e,t);return i.
+    settleClosed(e)}}};async function Vt(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=b.open({...r,connectTimeoutMs:s},{limits:n}),o=await i.send(e,t);return i.
     close(),o}function Fr(r){return r.every(e=>typeof e=="string")}function Oe(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function Dr(r){
     return typeof r!="object"||r===null||x(r)?{kind:"reply",reply:r}:{kind:Ht(r.error),message:r.error}}function Yt(r,e){return r.offset>e}function ke(r,e){return e===void 0||e!==r}function jt({replicas:r,fsynced:e},{peers:t,required:n},s,i){let o=r.filter(l=>l.state===
     "online"&&Yt(l,s)),a=o.filter(({port:l})=>l!==0),c=t.filter(l=>a.some(({host:p})=>p===l)).length;if(c<n)return["WAIT",o.length+n-c];if(!i)return;let d=n+a.length-
@@ -2565,55 +2559,56 @@ data:
     replicationId:e}){return r==="down"?"down":typeof r=="string"||r.linkUp&&r.replicationId!==e?"away":"here"}var Z=3e4,Gt=250,Hr=10,Ur=25,Kt=1e3,Wr=2,Vr=3,Yr=32,Xt="NOREPLICAS Not enough good replicas to confirm a reply.",jr="READONLY You can't write against a read onl\
     y replica. This port serves only the master's clients.",qr="MASTERDOWN This server is not the master, and is not connected to one.",zt="the server's role or rep\
     lication ID has changed",ee=class{constructor(e){this.host=e;this.groups=new J(e),this.peers=new Q(e)}host;sessions=new Set;tenure;access={peers:[],required:1/0,
-    timeoutMs:0};batches=[];openBatch;orphans;confirmation;link;spareLink;nextMarker;confirmedVersion;writesInARow=0;groups;isScheduled=!1;isWatching=!1;awaitsReply=!1;lacksReplicas=!1;lastTicket=0;peers;drains=[];suspension;prepare(){
-    this.link?.isClosed!==!1&&this.collect()}accept(e){this.collect().clients.push(e)}submit(e){this.watch(),this.groups.submit(()=>{this.awaitsReply=!0,e()})}hold(e,t){
-    if(!this.sessions.has(e))return 1/0;this.awaitsReply=!1;let{replies:n,ticket:s}=this.collect();return n.push({session:e,release:t}),this.tenure?.role==="master"&&
-    this.groups.replyHeld(),s}ended(e){this.sessions.delete(e)}drain(e){this.suspend(2*Kt),this.groups.startGroup(),this.drains.push(e),this.collect()}close(){this.
-    fail("server-unavailable","the gateway is stopping"),this.orphans?.close()}collect(){return this.openBatch?this.openBatch:(this.openBatch={ticket:++this.lastTicket,
-    since:this.host.now(),replies:[],clients:[]},this.batches.push(this.openBatch),this.schedule(),this.watch(),this.openBatch)}schedule(){this.isScheduled||(this.isScheduled=
-    !0,this.host.defer(()=>{this.isScheduled=!1;try{this.confirmation?this.markAhead():this.batches.length>0?this.confirm():this.drains.length>0&&this.finishDrain()}catch(e){
-    this.fail("server-unavailable",e.message)}}))}openLink(){return this.link?.isClosed===!1?this.link:(this.tenure?.role==="replica"&&this.endTenure("server-unavai\
-    lable","the server closed the connection"),this.access=this.host.access(),this.confirmedVersion=void 0,this.link=this.host.connect(),this.link)}confirm(){let e=this.
-    openLink(),{nextMarker:t,spareLink:n}=this;if(this.nextMarker=void 0,this.tenure?.role!=="master"){let s=this.batches.length;this.confirmation={},this.openBatch=
-    void 0,e.info(this.ifSameTenure(this.confirmation,i=>this.checkRole(i,s)),!1)}else t&&n?.isClosed===!1?([this.link,this.spareLink]=[n,e],this.waitForMajority(n,
-    t)):this.waitForMajority(e,this.mark(e,this.tenure,!0))}markAhead(){let{tenure:e,openBatch:t,nextMarker:n}=this;e?.role!=="master"||!t?.replies.length||n?.isPublished===
-    !1||(this.spareLink?.isClosed!==!1&&(this.spareLink=this.host.connect()),this.nextMarker=this.mark(this.spareLink,e,this.writesInARow%Yr<Vr))}mark(e,t,n){let s=this.
-    host.now(),i={batch:this.batches.at(-1),offset:1/0,isPublished:!1};this.openBatch=void 0;let o=a=>{this.nextMarker===i&&(this.nextMarker=void 0),this.confirmation===
-    i&&this.retryOrFail(a)};return e.info(a=>{"kind"in a?o(a):Jt(t,a)?(i.offset=a.offset,i.fileVersion=a.fileVersion,i.batch.offset??=a.offset,this.groups.observeMarker(
-    ke(this.confirmedVersion,a.fileVersion)?this.host.now()-s:0)):this.tenure===t&&this.endTenure("role-changed",zt)},n),e.publish(a=>{i.isPublished=!a,a?o(a):this.
-    openBatch&&this.schedule()}),i}waitForMajority(e,t){let{access:n}=this,s=()=>ke(this.confirmedVersion,t.fileVersion),i=(o,a)=>{let c=l=>{let p=jt(l,n,t.offset,s());
-    if(!p)return this.writesInARow=s()?this.writesInARow+1:0,this.confirmedVersion=t.fileVersion,this.release(l,this.batches.indexOf(t.batch)+1);this.lacksReplicas=
-    Gr(l,n)<n.required,i(...p)},d=t.offset===1/0?this.writesInARow>=Wr:s();e.wait(o,a,this.ifSameTenure(t,c),d)};this.confirmation=t,i("WAIT",n.required),this.markAhead()}ifSameTenure(e,t){
-    return n=>{this.confirmation===e&&("kind"in n?this.retryOrFail(n):!this.tenure||Jt(this.tenure,n)?t(n):this.endTenure("role-changed",zt))}}checkRole(e,t){this.tenure??=
-    e,e.role==="master"?this.confirmAgain():e.linkUp?this.release(e,t):this.fail("server-unavailable","this replica is not connected to a master")}confirmAgain(){this.
-    confirmation=void 0,this.schedule()}release(e,t){let n=this.batches.splice(0,t);this.peers.reset(),this.lacksReplicas=!1,e.role==="master"?(this.host.report.confirmed(
-    (this.host.now()-n[0].since)/1e3),this.releaseOrphans(e)):this.suspension&&this.suspend(0),this.batches.every(({replies:s})=>s.length===0)&&this.groups.startGroup();
-    for(let{replies:s,clients:i,ticket:o}of n){for(let{release:a}of s)a(o);for(let a of i)this.admit(a,e);s.length>0&&this.drains.length>0&&this.suspension&&this.collect()}
-    this.confirmAgain()}admit(e,{role:t}){if(e.port==="master"&&t!=="master"){this.refuse([e],"not-master","a client connected to the master-only port, but this ser\
-    ver is a replica",jr);return}let n=e.admit();n&&(this.sessions.add(n),this.suspension&&n.suspend(!0),n.start())}refuse(e,t,n,s){for(let i of e)i.refuse(s);this.
-    host.report.closed(t,e.length,n)}takeClients(){return this.batches.flatMap(({clients:e})=>e.splice(0))}retryOrFail(e){let{tenure:t}=this;if(e.kind==="busy"||e.kind===
-    "silent"){if(t)for(let s of this.takeClients())this.admit(s,t)}else if(e.kind==="refused"&&!e.isNotListening&&t?.role==="master")this.refuse(this.takeClients(),
-    "server-unavailable",e.message);else{this.fail("server-unavailable",Ut(e));return}let n={};this.confirmation=n,this.host.after(Hr,()=>this.confirmation===n&&this.
-    confirmAgain())}fail(e,t){this.endTenure(e,t),this.refuse(this.takeClients(),e,t,e==="unconfirmed"?Xt:qr),this.batches=[],this.openBatch=void 0}endTenure(e,t){let{
-    tenure:n,host:s}=this,i=this.batches.map(d=>({...d,replies:d.replies.splice(0)})),o=e==="unconfirmed"?[]:Qt(i,()=>!0),a=new Set(o.flatMap(({replies:d})=>d.map(({
-    session:l})=>l))),c=d=>s.report.closed(e,d.filter(l=>l.close()).length,t);if(c([...this.sessions].filter(d=>!a.has(d))),this.sessions.clear(),this.groups.startGroup(),
-    this.awaitsReply=!1,this.tenure=void 0,this.peers.reset(),this.lacksReplicas=!1,this.link?.close(),this.spareLink?.close(),this.nextMarker=void 0,this.confirmAgain(),
-    !(!n||a.size===0)){for(let d of a)d.suspend(!0);this.orphans?.close(),this.orphans={tenure:n,batches:o,close:()=>{this.orphans=void 0,c([...a])}},this.pollForOrphans(
-    this.orphans,s.now()+this.access.timeoutMs)}}pollForOrphans(e,t){this.host.after(Ur,()=>{this.orphans===e&&this.host.now()>=t&&e.close(),this.orphans===e&&(this.
-    findNewMaster(e.tenure),this.collect(),this.pollForOrphans(e,t))})}findNewMaster(e){this.peers.ask(this.access.peers,e,(t,n)=>{this.tenure===e&&this.fail("role-\
-    changed",`${t} has become the master`),this.orphans?.tenure===e&&this.releaseOrphans(n)})}releaseOrphans(e){if(!this.orphans)return;let{tenure:t,batches:n,close:s}=this.
-    orphans,i=Qt(n,o=>qt(e,t.replicationId,o));for(let{replies:o,ticket:a}of i)for(let{release:c}of o)c(a);s()}watch(){this.isWatching||(this.isWatching=!0,this.host.
-    after(Gt,()=>{this.isWatching=!1,this.awaitsReply&&this.batches.length===0&&(this.awaitsReply=!1,this.collect());let[e]=this.batches;if(!e)return;let t=this.host.
-    now()-e.since,{tenure:n}=this;n?.role==="master"?this.watchMaster(n,t):t>=Z&&this.fail("server-unavailable",`the server stalled for ${Z} ms`),this.watch()}))}watchMaster(e,t){
-    let{peers:n,timeoutMs:s}=this.access;if(t>=Gt&&this.findNewMaster(e),t<s)return;if(this.peers.haveMajority(n,"away")){this.fail("unconfirmed",`this master has b\
-    een cut off from most servers for ${s} ms`);return}this.lacksReplicas&&this.refuseReads(e);let i=this.batches.find(({replies:o})=>o.length>0)?.since??1/0;this.host.
-    now()-i>=Z&&this.peers.haveMajority(n,"away","down")&&this.fail("unconfirmed",`most servers have been down for ${Z} ms`)}refuseReads(e){let t=new Set(this.batches.
-    flatMap(({replies:i})=>i.map(({session:o})=>o))),n=new Set([...t].filter(i=>i.refuseReads(Xt)));for(let i of this.batches)i.replies=i.replies.filter(({session:o})=>!n.
-    has(o));for(let i of this.takeClients())this.admit(i,e);let s=[this.batches[0],this.openBatch,this.nextMarker?.batch,this.confirmation?.batch];this.batches=this.
-    batches.filter(i=>i.replies.length>0||s.includes(i))}finishDrain(){this.suspension&&this.suspend(Kt);for(let e of this.drains.splice(0))e()}suspend(e){let t=e>0?
-    {}:void 0;this.suspension=t;for(let n of this.sessions)n.suspend(e>0);t&&this.host.after(e,()=>this.suspension===t&&this.suspend(0))}};function Gr({replicas:r},{
-    peers:e}){return r.filter(({host:t,state:n})=>n==="online"&&e.includes(t)).length}function Jt(r,e){return r.role===e.role&&r.replicationId===e.replicationId}function Qt(r,e){
-    return r.slice(0,r.map(({offset:t})=>t!==void 0&&e(t)).lastIndexOf(!0)+1)}var tn=require("node:events"),nn=require("node:net");var M=require("node:events"),O=require("node:net"),Le=require("node:tls");function Ne(r){return r instanceof Le.TLSSocket?-1:Reflect.get(r,"_handle").fd}function Zt(r){
+    timeoutMs:0};batches=[];openBatch;orphans;confirmation;link;spareLink;nextMarker;confirmedVersion;writesInARow=0;groups;isScheduled=!1;isWatching=!1;awaitsReply=!1;lacksReplicas=!1;lastTicket=0;peers;drains=[];suspension;get waitedMs(){
+    let[e]=this.batches;return e?this.host.now()-e.since:0}prepare(){this.link?.isClosed!==!1&&this.collect()}accept(e){this.collect().clients.push(e)}submit(e){this.
+    watch(),this.groups.submit(()=>{this.awaitsReply=!0,e()})}hold(e,t){if(!this.sessions.has(e))return 1/0;this.awaitsReply=!1;let{replies:n,ticket:s}=this.collect();
+    return n.push({session:e,release:t}),this.tenure?.role==="master"&&this.groups.replyHeld(),s}ended(e){this.sessions.delete(e)}drain(e){this.suspend(2*Kt),this.groups.
+    startGroup(),this.drains.push(e),this.collect()}close(){this.fail("server-unavailable","the gateway is stopping"),this.orphans?.close()}collect(){return this.openBatch?
+    this.openBatch:(this.openBatch={ticket:++this.lastTicket,since:this.host.now(),replies:[],clients:[]},this.batches.push(this.openBatch),this.schedule(),this.watch(),
+    this.openBatch)}schedule(){this.isScheduled||(this.isScheduled=!0,this.host.defer(()=>{this.isScheduled=!1;try{this.confirmation?this.markAhead():this.batches.length>
+    0?this.confirm():this.drains.length>0&&this.finishDrain()}catch(e){this.fail("server-unavailable",e.message)}}))}openLink(){return this.link?.isClosed===!1?this.
+    link:(this.tenure?.role==="replica"&&this.endTenure("server-unavailable","the server closed the connection"),this.access=this.host.access(),this.confirmedVersion=
+    void 0,this.link=this.host.connect(),this.link)}confirm(){let e=this.openLink(),{nextMarker:t,spareLink:n}=this;if(this.nextMarker=void 0,this.tenure?.role!=="m\
+    aster"){let s=this.batches.length;this.confirmation={},this.openBatch=void 0,e.info(this.ifSameTenure(this.confirmation,i=>this.checkRole(i,s)),!1)}else t&&n?.isClosed===
+    !1?([this.link,this.spareLink]=[n,e],this.waitForMajority(n,t)):this.waitForMajority(e,this.mark(e,this.tenure,!0))}markAhead(){let{tenure:e,openBatch:t,nextMarker:n}=this;
+    e?.role!=="master"||!t?.replies.length||n?.isPublished===!1||(this.spareLink?.isClosed!==!1&&(this.spareLink=this.host.connect()),this.nextMarker=this.mark(this.
+    spareLink,e,this.writesInARow%Yr<Vr))}mark(e,t,n){let s=this.host.now(),i={batch:this.batches.at(-1),offset:1/0,isPublished:!1};this.openBatch=void 0;let o=a=>{
+    this.nextMarker===i&&(this.nextMarker=void 0),this.confirmation===i&&this.retryOrFail(a)};return e.info(a=>{"kind"in a?o(a):Jt(t,a)?(i.offset=a.offset,i.fileVersion=
+    a.fileVersion,i.batch.offset??=a.offset,this.groups.observeMarker(ke(this.confirmedVersion,a.fileVersion)?this.host.now()-s:0)):this.tenure===t&&this.endTenure(
+    "role-changed",zt)},n),e.publish(a=>{i.isPublished=!a,a?o(a):this.openBatch&&this.schedule()}),i}waitForMajority(e,t){let{access:n}=this,s=()=>ke(this.confirmedVersion,
+    t.fileVersion),i=(o,a)=>{let c=l=>{let p=jt(l,n,t.offset,s());if(!p)return this.writesInARow=s()?this.writesInARow+1:0,this.confirmedVersion=t.fileVersion,this.
+    release(l,this.batches.indexOf(t.batch)+1);this.lacksReplicas=Gr(l,n)<n.required,i(...p)},d=t.offset===1/0?this.writesInARow>=Wr:s();e.wait(o,a,this.ifSameTenure(
+    t,c),d)};this.confirmation=t,i("WAIT",n.required),this.markAhead()}ifSameTenure(e,t){return n=>{this.confirmation===e&&("kind"in n?this.retryOrFail(n):!this.tenure||
+    Jt(this.tenure,n)?t(n):this.endTenure("role-changed",zt))}}checkRole(e,t){this.tenure??=e,e.role==="master"?this.confirmAgain():e.linkUp?this.release(e,t):this.
+    fail("server-unavailable","this replica is not connected to a master")}confirmAgain(){this.confirmation=void 0,this.schedule()}release(e,t){let n=this.batches.splice(
+    0,t);this.peers.reset(),this.lacksReplicas=!1,e.role==="master"?(this.host.report.confirmed((this.host.now()-n[0].since)/1e3),this.releaseOrphans(e)):this.suspension&&
+    this.suspend(0),this.batches.every(({replies:s})=>s.length===0)&&this.groups.startGroup();for(let{replies:s,clients:i,ticket:o}of n){for(let{release:a}of s)a(o);
+    for(let a of i)this.admit(a,e);s.length>0&&this.drains.length>0&&this.suspension&&this.collect()}this.confirmAgain()}admit(e,{role:t}){if(e.port==="master"&&t!==
+    "master"){this.refuse([e],"not-master","a client connected to the master-only port, but this server is a replica",jr);return}let n=e.admit();n&&(this.sessions.add(
+    n),this.suspension&&n.suspend(!0),n.start())}refuse(e,t,n,s){for(let i of e)i.refuse(s);this.host.report.closed(t,e.length,n)}takeClients(){return this.batches.
+    flatMap(({clients:e})=>e.splice(0))}retryOrFail(e){let{tenure:t}=this;if(e.kind==="busy"||e.kind==="silent"){if(t)for(let s of this.takeClients())this.admit(s,t)}else if(e.
+    kind==="refused"&&!e.isNotListening&&t?.role==="master")this.refuse(this.takeClients(),"server-unavailable",e.message);else{this.fail("server-unavailable",Ut(e));
+    return}let n={};this.confirmation=n,this.host.after(Hr,()=>this.confirmation===n&&this.confirmAgain())}fail(e,t){this.endTenure(e,t),this.refuse(this.takeClients(),
+    e,t,e==="unconfirmed"?Xt:qr),this.batches=[],this.openBatch=void 0}endTenure(e,t){let{tenure:n,host:s}=this,i=this.batches.map(d=>({...d,replies:d.replies.splice(
+    0)})),o=e==="unconfirmed"?[]:Qt(i,()=>!0),a=new Set(o.flatMap(({replies:d})=>d.map(({session:l})=>l))),c=d=>s.report.closed(e,d.filter(l=>l.close()).length,t);if(c(
+    [...this.sessions].filter(d=>!a.has(d))),this.sessions.clear(),this.groups.startGroup(),this.awaitsReply=!1,this.tenure=void 0,this.peers.reset(),this.lacksReplicas=
+    !1,this.link?.close(),this.spareLink?.close(),this.nextMarker=void 0,this.confirmAgain(),!(!n||a.size===0)){for(let d of a)d.suspend(!0);this.orphans?.close(),this.
+    orphans={tenure:n,batches:o,close:()=>{this.orphans=void 0,c([...a])}},this.pollForOrphans(this.orphans,s.now()+this.access.timeoutMs)}}pollForOrphans(e,t){this.
+    host.after(Ur,()=>{this.orphans===e&&this.host.now()>=t&&e.close(),this.orphans===e&&(this.findNewMaster(e.tenure),this.collect(),this.pollForOrphans(e,t))})}findNewMaster(e){
+    this.peers.ask(this.access.peers,e,(t,n)=>{this.tenure===e&&this.fail("role-changed",`${t} has become the master`),this.orphans?.tenure===e&&this.releaseOrphans(
+    n)})}releaseOrphans(e){if(!this.orphans)return;let{tenure:t,batches:n,close:s}=this.orphans,i=Qt(n,o=>qt(e,t.replicationId,o));for(let{replies:o,ticket:a}of i)for(let{
+    release:c}of o)c(a);s()}watch(){this.isWatching||(this.isWatching=!0,this.host.after(Gt,()=>{if(this.isWatching=!1,this.awaitsReply&&this.batches.length===0&&(this.
+    awaitsReply=!1,this.collect()),this.batches.length===0)return;let{tenure:e,waitedMs:t}=this;e?.role==="master"?this.watchMaster(e,t):t>=Z&&this.fail("server-una\
+    vailable",`the server stalled for ${Z} ms`),this.watch()}))}watchMaster(e,t){let{peers:n,timeoutMs:s}=this.access;if(t>=Gt&&this.findNewMaster(e),t<s)return;if(this.
+    peers.haveMajority(n,"away")){this.fail("unconfirmed",`this master has been cut off from most servers for ${s} ms`);return}this.lacksReplicas&&this.refuseReads(
+    e);let i=this.batches.find(({replies:o})=>o.length>0)?.since??1/0;this.host.now()-i>=Z&&this.peers.haveMajority(n,"away","down")&&this.fail("unconfirmed",`most \
+    servers have been down for ${Z} ms`)}refuseReads(e){let t=new Set(this.batches.flatMap(({replies:i})=>i.map(({session:o})=>o))),n=new Set([...t].filter(i=>i.refuseReads(
+    Xt)));for(let i of this.batches)i.replies=i.replies.filter(({session:o})=>!n.has(o));for(let i of this.takeClients())this.admit(i,e);let s=[this.batches[0],this.
+    openBatch,this.nextMarker?.batch,this.confirmation?.batch];this.batches=this.batches.filter(i=>i.replies.length>0||s.includes(i))}finishDrain(){this.suspension&&
+    this.suspend(Kt);for(let e of this.drains.splice(0))e()}suspend(e){let t=e>0?{}:void 0;this.suspension=t;for(let n of this.sessions)n.suspend(e>0);t&&this.host.
+    after(e,()=>this.suspension===t&&this.suspend(0))}};function Gr({replicas:r},{peers:e}){return r.filter(({host:t,state:n})=>n==="online"&&e.includes(t)).length}
+    function Jt(r,e){return r.role===e.role&&r.replicationId===e.replicationId}function Qt(r,e){return r.slice(0,r.map(({offset:t})=>t!==void 0&&e(t)).lastIndexOf(!0)+
+    1)}var tn=require("node:events"),nn=require("node:net");var M=require("node:events"),O=require("node:net"),Le=require("node:tls");function Ne(r){return r instanceof Le.TLSSocket?-1:Reflect.get(r,"_handle").fd}function Zt(r){
     return r instanceof Le.TLSSocket?Reflect.get(r,"_parent"):r}function Ie(r,e){let t={handle:Reflect.get(r,"_handle"),onread:e,allowHalfOpen:!0};return Reflect.set(
     r,"_handle",null),new O.Socket(t).once("close",()=>r.destroy())}async function en(r){let e=(0,O.createServer)({pauseOnConnect:!0}).listen(0,r);await(0,M.once)(e,
     "listening");let t=(0,O.connect)(e.address().port,r).end("?"),[[n]]=await Promise.all([(0,M.once)(e,"connection"),(0,M.once)(t,"finish")]);try{await Kr(n)}catch(s){
@@ -2631,17 +2626,17 @@ data:
     get(e)??0]))]}};var dn=require("node:fs"),ln=require("node:path");var on="redis-sentinel:",vo=`${on}agent:mark`,an=`${on}agent:confirm`;var ts=1e3,un=["SPUBLISH",an,""],P=["INFO","replication"],ns=[...P,"persistence","cpu"],rs=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
     cn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,ss=new RegExp(["rdb_changes_since_last_save:(\\d+)","rdb_last_save_time:(\\d+)","aof_enabled:1","ao\
     f_rewrite_in_progress:0","aof_rewrite_scheduled:0","aof_rewrites:(\\d+)","aof_current_size:(\\d+)","aof_buffer_length:(\\d+)","used_cpu_sys_children:(\\S+)","us\
-    ed_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),ne=class{constructor(e,t){this.access=t;let n=["CLIENT","SETNAME","relay-confirm"];this.connection=R.open(re(
+    ed_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),ne=class{constructor(e,t){this.access=t;let n=["CLIENT","SETNAME","relay-confirm"];this.connection=b.open(re(
     e,t),{setup:[["CLIENT","NO-EVICT","ON"],n]});let s=setInterval(()=>{this.connection.send(n)},ts).unref();this.connection.closed.then(()=>clearInterval(s))}access;connection;hasWaitAof=!0;hasTools=!0;get isClosed(){
     return this.connection.state==="closed"}close(){this.connection.close()}info(e,t){this.connection.send(t?ns:P).then(n=>e(C(n,this.access)))}publish(e){this.connection.
     send(un).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){let{connection:i}=this,o=[String(t),String(50)],a=i.send([e,...e==="WAITAOF"?["1"]:[],...o]);e==="W\
     AIT"&&s&&this.hasWaitAof&&!this.hasTools&&i.send(["WAITAOF","1",...o]),Promise.all([a,this.hasWaitAof?i.send(["WAITAOF","0","0","0"]):void 0,i.send(P)]).then(([
     c,d,l])=>n(c.kind==="reply"?this.resultOf(d,l):c))}resultOf(e,t){if(e?.kind==="error"&&e.message.startsWith("ERR unknown command")&&(this.hasWaitAof=!1),!e||!this.
     hasWaitAof)return C(t,this.access);if(e.kind!=="reply")return e;let[n,s]=x(e.reply)?e.reply:[],i=C(t,this.access);return"kind"in i?i:(this.hasTools=i.replicas.some(
-    ({port:o})=>o===0),{...i,fsynced:{locally:n===1,replicas:Number(s)}})}};async function pn(r,e){let t;try{let n=e(),{timeoutMs:s}=n;t=R.open(is(r,n));let i=C(await t.
+    ({port:o})=>o===0),{...i,fsynced:{locally:n===1,replicas:Number(s)}})}};async function pn(r,e){let t;try{let n=e(),{timeoutMs:s}=n;t=b.open(is(r,n));let i=C(await t.
     send(P,s),n);if("kind"in i)return i.kind==="silent"?"silent":"down";if(i.role!=="master")return i;let[o,a]=await Promise.all([["ECHO",""],P].map(d=>t?.send(d,s))),
     c=o?.kind==="reply"&&a?C(a,n):void 0;return c&&!("kind"in c)?c:"unconfirmed"}catch{return"down"}finally{t?.close()}}async function fn(r,e,t){let n;try{let s=e();
-    if(n=R.open(re(r,s)),(await n.send(un)).kind!=="reply")return 0;let i=await n.send(t),o=i.kind==="reply"?Number([i.reply].flat().at(-1)):0;return o>=s.peers.length?
+    if(n=b.open(re(r,s)),(await n.send(un)).kind!=="reply")return 0;let i=await n.send(t),o=i.kind==="reply"?Number([i.reply].flat().at(-1)):0;return o>=s.peers.length?
     1/0:o}catch{return 0}finally{n?.close()}}function re(r,e){let{user:t,password:n,timeoutMs:s}=e??{};return{host:r,port:0,path:r,user:t,password:n,connectTimeoutMs:s}}
     function is(r,{user:e,password:t,tlsDir:n,timeoutMs:s}){let i={...r,user:e,password:t,connectTimeoutMs:s};if(n===void 0)return i;let o=a=>(0,dn.readFileSync)((0,ln.join)(
     n,a));return{...i,tls:{cert:o("tls.crt"),key:o("tls.key"),ca:o("ca.crt")}}}function C(r,{aliases:e}){if(r.kind!=="reply")return r;let t=String(r.reply),[,n,s="",
@@ -2688,40 +2683,40 @@ data:
     this.endLine()}if(this.isAtBoundary)return s}return-1}startLine(e){this.missing||=1,this.shape=_n[e],this.length=0,this.isNull=!1}readLine(e,t,n){let s=t;for(;s<
     n&&e[s]!==hs;s++){let i=e[s];i===ms?this.isNull=!0:i>=En&&this.shape!==Pe&&(this.length=10*this.length+i-En)}return s}endLine(){let{shape:e,length:t}=this;this.
     shape=0,e!==wn&&this.missing--,!(e===Pe||this.isNull)&&(e===An?this.payload=t+2:this.missing+=e===Tn?t:2*t)}};var xn=require("node:fs");var F=Buffer.allocUnsafeSlow(64*1024),D=2048,gs=F.subarray(0,D),vs=1024*1024,Rs=1/8,bs=2048,Ss=16*1024,ae=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
-    return Math.min(vs,Math.floor((this.limit-this.used)*Rs))}},b=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;let i=s?F:gs;this.socket=t({buffer:()=>this.
+    return Math.min(vs,Math.floor((this.limit-this.used)*Rs))}},S=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;let i=s?F:gs;this.socket=t({buffer:()=>this.
     reserved>0?F.subarray(0,this.reserved):i,callback:(o,a)=>(this.reserve(0),n.data(F,o),o===a.length&&!this.isPaused&&this.reserve(Math.min(e.allowance,F.length)),
     !0)}),this.socket.on("data",o=>n.data(o,o.length)).on("error",()=>{}),this.socket.once("close",()=>this.reserve(0)).resume()}budget;handlers;socket;queued=0;isBroken=!1;descriptor;reserved=0;isPaused=!1;get isBlocked(){
     return this.queued>Ss}pause(e){e!==this.isPaused&&(this.isPaused=e,e?this.socket.pause():this.socket.resume())}write(e,t=0,n=e.length){let{socket:s}=this;if(!s.
     writable||this.isBroken)return;this.descriptor??=Ne(s);let i=t;if(this.descriptor>=0&&this.queued===0)try{i+=(0,xn.writeSync)(this.descriptor,e,t,n-t)}catch(a){
     this.isBroken=a.code!=="EAGAIN"}if(i===n||this.isBroken)return;let o=Math.max(n-i,bs);this.queued+=o,this.budget.used+=o,s.write(e.subarray(i,n),()=>{this.queued-=
     o,this.budget.used-=o,this.handlers.drained()})}reset(){this.queued>0&&!this.socket.destroyed&&Zt(this.socket).resetAndDestroy(),this.socket.destroy()}reserve(e){
-    let t=e>D?e:0;this.budget.used+=t-this.reserved,this.reserved=t}};function S(r,e,t){let n=Buffer.allocUnsafe(t-e);return r.copy(n,0,e,t),n}var[Es,Be]=[43,45],As=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
+    let t=e>D?e:0;this.budget.used+=t-this.reserved,this.reserved=t}};function E(r,e,t){let n=Buffer.allocUnsafe(t-e);return r.copy(n,0,e,t),n}var[Es,Be]=[43,45],As=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
     Ts=512,ws=4096;function Fe(r,e,t){return r[e]===Be&&t-e<Ts&&As.test(r.toString("latin1",e,t))}var ce=class{constructor(e){this.deliver=e}deliver;login=new oe;isTracking=!0;isInTransaction=!1;hasSucceeded=!1;runs=[];scanner=new g;unedited="";partStart=0;partHasData=!1;partReads=0;get awaitsReply(){
-    return this.runs.length>0}get isIdle(){return this.isTracking&&!this.awaitsReply&&!this.isInTransaction}expect(e,t,n){let{runs:s}=this;if((e==="opaque"||e==="fe\
-    ed"||s.length>=ws)&&(this.isTracking=!1),!this.isTracking)return;let i=s[s.length-1];i&&B(e)&&B(i.kind)?(i.count++,ie(e)||(i.kind="other")):s.push({kind:e,count:1,
-    args:t,edit:n})}receive(e,t){let{runs:n,scanner:s}=this,i=0;for(let o=n[0];o&&i<t;o=n[0]){let a=i,c=s.isAtBoundary,d=s.next(e,a,t);i=d<0?t:d,c&&this.observe(o,e[a]===
-    Be),d>=0&&--o.count===0&&n.shift(),o.edit?this.edit(o.edit,e,a,i):c&&d>=0?this.addReply(o.kind,e,a,d):this.addData()}i<t&&(this.isTracking=!1,this.hasSucceeded||=
-    e[i]!==Be,this.addData()),this.deliverPart(e,t),this.partStart=0}addReply(e,t,n,s){this.partHasData||=!this.isWithoutData(e,t,n,s),this.partReads+=ie(e)&&!this.
-    isInTransaction?1:-1/0}addData(){this.partHasData=!0,this.partReads=-1/0}deliverPart(e,t){let{partStart:n,partHasData:s,partReads:i}=this;t>n&&this.deliver(S(e,
-    n,t),s,Math.max(i,0)),this.partHasData=!1,this.partReads=0}edit(e,t,n,s){this.deliverPart(t,n),this.partStart=s,this.unedited+=t.toString("latin1",n,s),this.scanner.
-    isAtBoundary&&(this.deliver(Buffer.from(e(this.unedited),"latin1"),!0,0),this.unedited="")}observe({kind:e,args:t=[]},n){e==="login"&&!this.isInTransaction?this.
-    login.update(t,n):!n&&(e==="login"||e==="stateful")&&this.login.makeUnique(),!n&&(this.hasSucceeded=!0,(e==="multi"||e==="exec")&&(this.isInTransaction=e==="mul\
-    ti"))}isWithoutData(e,t,n,s){return t[n]!==Es?Fe(t,n,s):e==="control"?t.toString("latin1",n,s)===`+PONG\r
+    return this.runs.length>0}get isIdle(){return this.isTracking&&!this.awaitsReply&&!this.isInTransaction}expect(e,t,n){let{runs:s}=this,i=t?.some(a=>/^auth$/i.test(
+    a))&&!this.isIdle;if((e==="opaque"||e==="feed"||i||s.length>=ws)&&(this.isTracking=!1),!this.isTracking)return;let o=s[s.length-1];o&&B(e)&&B(o.kind)?(o.count++,
+    ie(e)||(o.kind="other")):s.push({kind:e,count:1,args:t,edit:n})}receive(e,t){let{runs:n,scanner:s}=this,i=0;for(let o=n[0];o&&i<t;o=n[0]){let a=i,c=s.isAtBoundary,
+    d=s.next(e,a,t);i=d<0?t:d,c&&this.observe(o,e[a]===Be),d>=0&&--o.count===0&&n.shift(),o.edit?this.edit(o.edit,e,a,i):c&&d>=0?this.addReply(o.kind,e,a,d):this.addData()}
+    i<t&&(this.isTracking=!1,this.hasSucceeded||=e[i]!==Be,this.addData()),this.deliverPart(e,t),this.partStart=0}addReply(e,t,n,s){this.partHasData||=!this.isWithoutData(
+    e,t,n,s),this.partReads+=ie(e)&&!this.isInTransaction?1:-1/0}addData(){this.partHasData=!0,this.partReads=-1/0}deliverPart(e,t){let{partStart:n,partHasData:s,partReads:i}=this;
+    t>n&&this.deliver(E(e,n,t),s,Math.max(i,0)),this.partHasData=!1,this.partReads=0}edit(e,t,n,s){this.deliverPart(t,n),this.partStart=s,this.unedited+=t.toString(
+    "latin1",n,s),this.scanner.isAtBoundary&&(this.deliver(Buffer.from(e(this.unedited),"latin1"),!0,0),this.unedited="")}observe({kind:e,args:t=[]},n){e==="login"&&
+    !this.isInTransaction?this.login.update(t,n):!n&&(e==="login"||e==="stateful")&&this.login.makeUnique(),!n&&(this.hasSucceeded=!0,(e==="multi"||e==="exec")&&(this.
+    isInTransaction=e==="multi"))}isWithoutData(e,t,n,s){return t[n]!==Es?Fe(t,n,s):e==="control"?t.toString("latin1",n,s)===`+PONG\r
     `:e==="multi"||this.isInTransaction&&t.toString("latin1",n,s)===`+QUEUED\r
-    `}};var[On,_s,kn,De,xs,Os]=[42,36,13,10,32,48],ks=9,Ls=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,E=-1,k=-2,de=class{bytes=Buffer.alloc(0);count=0;isInline=!1;minSize=0;bounds=[];header=0;scan(e,t){
+    `}};var[On,_s,kn,De,xs,Os]=[42,36,13,10,32,48],ks=9,Ls=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,A=-1,k=-2,de=class{bytes=Buffer.alloc(0);count=0;isInline=!1;minSize=0;bounds=[];header=0;scan(e,t){
     if(this.bytes=e,this.count=0,this.minSize=e.length-t+1,this.isInline=e[t]!==On,this.isInline)return this.scanInline(t);let n=this.scanHeader(t,On),s=this.header;
-    if(n>=0&&s===0)return k;for(;n>=0&&this.count<s&&(n=this.scanHeader(n,_s),!(n<0));){let i=n+this.header;if(i+2>e.length)return this.minSize=i+2-t,E;if(e[i]!==kn||
+    if(n>=0&&s===0)return k;for(;n>=0&&this.count<s&&(n=this.scanHeader(n,_s),!(n<0));){let i=n+this.header;if(i+2>e.length)return this.minSize=i+2-t,A;if(e[i]!==kn||
     e[i+1]!==De)return k;this.add(n,i),n=i+2}return n}text(e){return e<this.count?this.bytes.toString("latin1",this.bounds[2*e],this.bounds[2*e+1]):""}texts(){return Array.
     from({length:this.count},(e,t)=>this.text(t))}add(e,t){this.bounds[2*this.count]=e,this.bounds[2*this.count+++1]=t}scanHeader(e,t){let{bytes:n}=this;if(e===n.length)
-    return E;if(n[e]!==t)return k;let s=e+1,i=0;for(;s<n.length&&n[s]!==kn;s++){let o=n[s]-Os,a=i===0&&s>e+1;if(o<0||o>9||a||s-e>ks)return k;i=10*i+o}return this.header=
-    i,s+2>n.length?E:s>e+1&&n[s+1]===De?s+2:k}scanInline(e){let{bytes:t}=this,n=t.indexOf(De,e);if(n<0)return E;if(!Ls.test(t.toString("latin1",e,n+1)))return k;for(let s=e,
+    return A;if(n[e]!==t)return k;let s=e+1,i=0;for(;s<n.length&&n[s]!==kn;s++){let o=n[s]-Os,a=i===0&&s>e+1;if(o<0||o>9||a||s-e>ks)return k;i=10*i+o}return this.header=
+    i,s+2>n.length?A:s>e+1&&n[s+1]===De?s+2:k}scanInline(e){let{bytes:t}=this,n=t.indexOf(De,e);if(n<0)return A;if(!Ls.test(t.toString("latin1",e,n+1)))return k;for(let s=e,
     i=e;i<=n;i++)t[i]>xs||(i>s&&this.add(s,i),s=i+1);return n+1}};var Ln=require("node:net");var He=1024,Ns=64*1024,Is=15*1024,Ms=32,Cs=8,Ps=64,Bs=45,le=class{constructor(e,t){this.path=e;this.budget=t}path;budget;commands=0;groups={lookup:new Map,update:new Map};count=0;send(e,t,n,s){
     let i=this.groups[n].get(t.key);i||(i={connections:[],demand:0,lastSharer:void 0,isDenied:!1},this.groups[n].set(t.key,i));for(let o of i.connections)if(o.send(
     e,s))return this.commands++,"sent";return i.isDenied?"denied":(i.lastSharer!==e&&++i.demand>=Ps&&this.open(i,t),i.lastSharer=e,"busy")}tick(){for(let e of Object.
     values(this.groups))for(let[t,n]of e){for(let s of n.connections)s.closeIfIdle();n.demand=0,n.connections.length===0&&e.delete(t)}}open(e,t){let{connections:n}=e;
     if(e.demand=0,this.count>=Ms||n.length>=Cs||n.some(({isReady:i})=>!i))return;let s=new $e(this.path,this.budget,t,i=>{this.count--,e.connections=e.connections.filter(
     o=>o!==s),e.isDenied||=i,e.demand=-1/0});this.count++,n.push(s)}},$e=class{constructor(e,t,n,s){this.budget=t;this.setupReplies=n.count;let i={data:(o,a)=>this.
-    receive(o,a),drained:()=>{}};this.wire=new b(t,o=>(0,Ln.connect)({path:e,onread:o}),i,!0),this.wire.socket.once("connect",()=>this.wire.write(n.commands)),this.
+    receive(o,a),drained:()=>{}};this.wire=new S(t,o=>(0,Ln.connect)({path:e,onread:o}),i,!0),this.wire.socket.once("connect",()=>this.wire.write(n.commands)),this.
     wire.socket.once("close",()=>{s(this.isDenied);for(let o of this.sharers.splice(0))o.sharedReply(void 0)})}budget;wire;scanner=new g;setupReplies;isDenied=!1;wasUsed=!0;unsent=[];sharers=[];sizes=[];unansweredBytes=0;parts=[];replyBytes=0;get isReady(){
     return this.setupReplies===0&&this.wire.socket.writable}send(e,t){return!this.isReady||this.unansweredBytes+t.length>Is?!1:(this.wasUsed=!0,this.sharers.push(e),
     this.sizes.push(t.length),this.unansweredBytes+=t.length,this.unsent.push(t)===1&&setImmediate(this.flush),!0)}closeIfIdle(){!this.wasUsed&&this.sharers.length===
@@ -2729,14 +2724,14 @@ data:
     for(let i=0;i<t&&!this.wire.socket.destroyed;){let o=i,a=n.isAtBoundary,c=n.next(e,o,t);i=c<0?t:c,this.setupReplies>0?a&&e[o]===Bs?this.failSetup(e.toString("la\
     tin1",o,i)):c>=0&&this.setupReplies--:s.length===0?this.wire.socket.destroy():(this.collect(e,o,i),c>=0&&this.finishReply())}}failSetup(e){this.isDenied=/^-(WRONGPASS|NOAUTH|NOPERM) /.
     test(e),this.wire.socket.destroy()}collect(e,t,n){this.replyBytes+=n-t;let s=Math.max(He*2,Math.min(Ns,this.budget.allowance));this.replyBytes>s&&(this.parts=void 0),
-    this.parts?.push(S(e,t,n))}finishReply(){let{parts:e}=this,t=e?.length===1?e.pop():e&&Buffer.concat(e.splice(0));this.parts??=[],this.replyBytes=0,this.unansweredBytes-=
+    this.parts?.push(E(e,t,n))}finishReply(){let{parts:e}=this,t=e?.length===1?e.pop():e&&Buffer.concat(e.splice(0));this.parts??=[],this.replyBytes=0,this.unansweredBytes-=
     this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Fs=16,Ds=1e3,$s=4096,y=new de,ue=class{constructor(e,t){this.session=e;this.services=t;this.replies=new ce(e.deliver)}session;services;replies;sharedRequest;sharedKind="\
     lookup";ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;get isWaiting(){return this.sharedRequest!==void 0||this.counting==="running"}tick(){this.ownCommands||=
     1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Fs),0;let i=0;for(;i<e.length;)if(n.isAdmitted&&!s.
     isTracking)i=e.length;else if(this.largeRequest)i=this.skipLargeRequest(this.largeRequest,e,i);else{let o=y.scan(e,i),a=this.forwardableKind(o,t);if(!a)break;if(i===
     0&&o===e.length&&this.share(a,e))return o;this.expect(a),o>=0?i=o:this.largeRequest=new g}return i>0&&n.send(e,i),i}sharedReply(e){let{session:t,sharedKind:n}=this,
     s=this.sharedRequest;this.sharedRequest=void 0,(!e||e.length>$s)&&(this.ownCommands=Ds),e?t.deliver(e,!Fe(e,0,e.length),n==="lookup"?1:0):n==="lookup"?(this.replies.
-    expect(n),t.send(s,s.length)):t.abort(),t.resume()}forwardableKind(e,t){if(e===E&&y.minSize<=t)return;let n=e>=0?Ce(y):Hs(e);if(this.session.isAdmitted)return n===
+    expect(n),t.send(s,s.length)):t.abort(),t.resume()}forwardableKind(e,t){if(e===A&&y.minSize<=t)return;let n=e>=0?Ce(y):Hs(e);if(this.session.isAdmitted)return n===
     "wait"&&this.startsCounting()?void 0:n;if(!Rn(n))return n;this.session.requestAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:
     (this.largeRequest=void 0,s)}share(e,t){let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||y.isInline||t.length>
     He)return!1;let{setup:s}=n.login,i=s&&this.services.shared.send(this,s,e,t);return i==="denied"&&n.login.makeUnique(),i!=="sent"?!1:(this.sharedRequest=t,this.sharedKind=
@@ -2744,8 +2739,8 @@ data:
     counting="running",this.services.countReplicas(y.texts(),e=>{this.replicasOfUpdates=e,this.counting="done",this.session.resume()}),!0)}expect(e){let{replies:t}=this;
     this.ownCommands>0&&this.ownCommands--,e==="feed"&&t.isIdle&&this.session.leave(),t.expect(e,e==="login"?y.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.
     services;if(e==="discovery")return s=>bn(s,t,this.replies.login.isMember?t.master:t.read);if(e!=="wait")return;let n=this.replicasOfUpdates;return this.counting=
-    void 0,s=>s.replace(/(?<=:)\d+(?=\r\n$)/,i=>`${Math.min(Number(i),n)}`)}};function Hs(r){return r===E&&y.count>0&&B(Ce(y))?"other":"opaque"}function Nn(r){let e=0;
-    for(let t=0;t>=0&&t<r.length;)t=y.scan(r,t),t>=0&&e++;return Math.max(e,1)}var he=500,Us=5e3/he,Ws=1e4/he,Vs=64*1024,Ys=10,pe=Buffer.alloc(0),fe=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new b(n.budget,e,{data:(s,i)=>this.
+    void 0,s=>s.replace(/(?<=:)\d+(?=\r\n$)/,i=>`${Math.min(Number(i),n)}`)}};function Hs(r){return r===A&&y.count>0&&B(Ce(y))?"other":"opaque"}function Nn(r){let e=0;
+    for(let t=0;t>=0&&t<r.length;)t=y.scan(r,t),t>=0&&e++;return Math.max(e,1)}var he=500,Us=5e3/he,Ws=1e4/he,Vs=64*1024,Ys=10,pe=Buffer.alloc(0),fe=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new S(n.budget,e,{data:(s,i)=>this.
     receive(s,i),drained:()=>this.settle()}),this.outbox=new se(this.client,n.budget),this.router=new ue(this,n),this.server=this.dial(),this.client.socket.once("en\
     d",()=>this.endRequests()).once("close",()=>this.endRequests())}port;services;admission="none";client;server;outbox;router;unread=pe;refusal;isSubmitted=!1;isSuspended=!1;requestsEnded=!1;repliesEnded=!1;isClosed=!1;ticks=0;lingeredTicks=0;get isAdmitted(){
     return this.admission==="granted"}get hasLoggedIn(){return this.router.replies.hasSucceeded}requestAdmission(){this.admission==="none"&&(this.admission="request\
@@ -2757,28 +2752,28 @@ data:
     services.loginOverdue(this),e.queued>0&&!t.socket.connecting&&t.write(pe);let n=this.isClosed||e.queued>0&&(t.isBroken||this.repliesEnded);this.lingeredTicks=n?
     this.lingeredTicks+1:0,!(this.lingeredTicks<Us)&&(e.queued>0&&this.services.stoppedReading(),this.close(),e.reset())}send(e,t){this.server.write(e,0,t)}deliver=(e,t,n)=>{
     if(this.isClosed)return;let s=t&&this.isAdmitted?this.services.relay.hold(this,this.release):0;this.outbox.add(e,s,n)};resume(){this.unread.length>0&&!this.isSubmitted&&
-    (this.isSubmitted=!0,this.isAdmitted?this.services.relay.submit(this.forward):this.forward()),this.settle()}dial(){let{budget:e,path:t}=this.services,n=new b(e,
+    (this.isSubmitted=!0,this.isAdmitted?this.services.relay.submit(this.forward):this.forward()),this.settle()}dial(){let{budget:e,path:t}=this.services,n=new S(e,
     o=>(0,Mn.connect)({path:t,allowHalfOpen:!0,onread:o}),{data:(o,a)=>{this.router.replies.receive(o,a),this.settle()},drained:()=>this.resume()}),s=()=>{this.repliesEnded=
     !0,this.settle()},i=()=>{this.isClosed||(this.server=this.dial())};return n.socket.once("connect",()=>this.resume()).once("end",s),n.socket.once("error",({code:o})=>o===
-    "EAGAIN"?setTimeout(i,Ys):s()),n}receive(e,t){if(this.isClosed)return;let{unread:n}=this;this.setUnread(n.length>0?Buffer.concat([n,e.subarray(0,t)]):S(e,0,t)),
+    "EAGAIN"?setTimeout(i,Ys):s()),n}receive(e,t){if(this.isClosed)return;let{unread:n}=this;this.setUnread(n.length>0?Buffer.concat([n,e.subarray(0,t)]):E(e,0,t)),
     this.resume()}setUnread(e){this.services.budget.used+=e.length-this.unread.length,this.unread=e}endRequests(){this.requestsEnded=!0,this.resume()}get canForward(){
     let{server:e}=this;return!e.socket.pending&&!e.isBlocked&&!this.repliesEnded&&!this.isSuspended&&this.admission!=="requested"&&this.refusal===void 0}get maxUnread(){
     return Math.max(D,Math.min(Vs,this.services.budget.allowance))}forward=()=>{if(this.isSubmitted=!1,this.canForward){let{unread:e}=this,t=this.router.route(e,this.
-    maxUnread);t>0&&!this.isClosed&&this.setUnread(t===e.length?pe:S(e,t,e.length))}this.settle()};release=e=>{this.outbox.release(e),this.settle()};settle(){let{client:e,
+    maxUnread);t>0&&!this.isClosed&&this.setUnread(t===e.length?pe:E(e,t,e.length))}this.settle()};release=e=>{this.outbox.release(e),this.settle()};settle(){let{client:e,
     server:t,outbox:n,router:s,unread:i}=this;if(e.isBroken&&e.socket.destroy(),this.isClosed){e.socket.destroyed&&this.services.ended(this);return}let o=this.isSubmitted||
     s.isWaiting||!this.canForward;e.pause(o&&i.length>0&&i.length>=this.maxUnread);let a=n.bytes+e.queued;t.pause(e.isBlocked||a>0&&a+D>this.services.budget.allowance),
     this.refusal!==void 0&&!s.replies.awaitsReply?(n.add(Me(this.refusal,Nn(i)),0),this.close()):this.repliesEnded?n.isEmpty&&!s.isWaiting&&this.close():this.requestsEnded&&
     (!o||i.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};async function Pn(r,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:i}=r;await en(r.host??"127.0.0.1");let o=new te(e),a=()=>JSON.parse((0,Cn.readFileSync)(
     s,"utf8")),c=new ee({now:()=>performance.now(),after:(u,m)=>setTimeout(m,u).unref(),defer:setImmediate,access:a,connect:()=>new ne(t,a()),askPeer:(u,m)=>{pn({host:u,
-    port:n.read},a).then(m)},report:o}),d=new Set,l=new ae(r.bufferBytes),p=new le(t,l),h,A={relay:c,budget:l,path:t,ports:n,shared:p,countReplicas:(u,m)=>{fn(t,a,u).
+    port:n.read},a).then(m)},report:o}),d=new Set,l=new ae(r.bufferBytes),p=new le(t,l),h,T={relay:c,budget:l,path:t,ports:n,shared:p,countReplicas:(u,m)=>{fn(t,a,u).
     then(m)},loginOverdue:async u=>{h??=Vt(re(t),["PING"]).then(m=>m.kind==="denied"&&m.message.startsWith("NOAUTH")),!(!await h||u.hasLoggedIn)&&(u.refuse("NOAUTH \
     Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-reading",1,"the server dropped a clie\
-    nt that does not read its replies"),ended:u=>d.delete(u)},$=(u,m)=>{c.prepare();let je=new fe(u,m,A);if(d.add(je),d.size<=i)return;je.refuse("ERR max number of \
+    nt that does not read its replies"),ended:u=>d.delete(u)},$=(u,m)=>{c.prepare();let je=new fe(u,m,T);if(d.add(je),d.size<=i)return;je.refuse("ERR max number of \
     clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${i} clients. Raise resources.gateway.memory`)},me=await Promise.all(["master",
     "read"].map(u=>sn(n[u],r,m=>$(m,u)))),ye=setInterval(()=>{h=void 0,p.tick();for(let u of d)u.tick()},he).unref();return{drain:()=>new Promise(u=>c.drain(u)),refused:()=>o.
-    refused,metrics:()=>[T("relay_connections","Open client connections.",d.size),T("relay_held_bytes","Bytes of buffered requests and replies.",l.used),w("relay_sh\
-    ared_commands_total","Commands that were sent on a server connection that several clients share.",p.commands),...o.metrics],close:()=>{clearInterval(ye);for(let u of me)
-    u.close();c.close();for(let u of d)u.close()}}}var Fn=require("node:net");var js={downAfter:L("DOWN_AFTER_MS",1,100),failoverTimeout:L("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:qs("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:L("WHE\
+    refused,metrics:()=>[v("relay_connections","Open client connections.",d.size),v("relay_held_bytes","Bytes of buffered requests and replies.",l.used),v("relay_un\
+    confirmed_seconds","Time since the oldest unconfirmed reply arrived.",c.waitedMs/1e3),w("relay_shared_commands_total","Commands that were sent on a server conne\
+    ction that several clients share.",p.commands),...o.metrics],close:()=>{clearInterval(ye);for(let u of me)u.close();c.close();for(let u of d)u.close()}}}var Fn=require("node:net");var js={downAfter:L("DOWN_AFTER_MS",1,100),failoverTimeout:L("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:qs("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:L("WHE\
     N_EMPTY_AFTER",1e3),whenAbandonedAfter:L("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},maxLag:L(
     "MAX_LAG",1e3),flowControl:N("FLOW_CONTROL"),strict:N("STRICT"),holdsReplies:N("HOLDS_REPLIES"),syncsWrites:N("SYNCS_WRITES"),detectNodeLoss:N("DETECT_NODE_LOSS"),
     switchOverOnSlowDisk:N("SWITCH_OVER_ON_SLOW_DISK"),grace:L("GRACE",1e3,1)};function L(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(r,t,864e5/e)*e}}function N(r){
@@ -2924,10 +2919,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-37513c7f
+  name: quickstart-verify-634557ee
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program af92ff83, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 7fe82158, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -2935,7 +2930,7 @@ data:
       .apply(exports, Object.values(scope));
   verify.cjs.part1: |
     "use strict";var Gl=Object.create;var bt=Object.defineProperty;var Yl=Object.getOwnPropertyDescriptor;var zl=Object.getOwnPropertyNames;var Kl=Object.getPrototypeOf,Ql=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}},Xl=(r,e)=>{for(var t in e)bt(r,t,{get:e[t],enumerable:!0})},_s=(r,e,t,n)=>{
-    if(e&&typeof e=="object"||typeof e=="function")for(let s of zl(e))!Ql.call(r,s)&&s!==t&&bt(r,s,{get:()=>e[s],enumerable:!(n=Yl(e,s))||n.enumerable});return r};var ws=(r,e,t)=>(t=r!=null?Gl(Kl(r)):{},_s(e||!r||!r.__esModule?bt(t,"default",{value:r,enumerable:!0}):t,r)),Jl=r=>_s(bt({},"__esModule",{value:!0}),r);var Gs=g((zp,yc)=>{yc.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
+    if(e&&typeof e=="object"||typeof e=="function")for(let s of zl(e))!Ql.call(r,s)&&s!==t&&bt(r,s,{get:()=>e[s],enumerable:!(n=Yl(e,s))||n.enumerable});return r};var ws=(r,e,t)=>(t=r!=null?Gl(Kl(r)):{},_s(e||!r||!r.__esModule?bt(t,"default",{value:r,enumerable:!0}):t,r)),Jl=r=>_s(bt({},"__esModule",{value:!0}),r);var Gs=g((Kp,yc)=>{yc.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
     step:0},deluser:{arity:-3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,requestPolicy:"all_nodes",responsePolicy:"all_succeeded",step:0},dryrun:{
     arity:-4,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},genpass:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,step:0},
     getuser:{arity:3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},help:{arity:2,flags:["loading","stale"],keyStart:0,keyStop:0,step:0},
@@ -3184,7 +3179,7 @@ data:
     return br=null,t.apply(this,arguments)}catch(t){return ie.errorObj.e=t,ie.errorObj}}function _c(r){return br=r,kc}ie.tryCatch=_c});var _e=g(kr=>{"use strict";Object.defineProperty(kr,"__esModule",{value:!0});var Le=zs();function Ks(r){setTimeout(function(){throw r},0)}function wc(r,e,t){return typeof e==
     "function"&&r.then(n=>{let s;t!==void 0&&Object(t).spread&&Array.isArray(n)?s=Le.tryCatch(e).apply(void 0,[null].concat(n)):s=n===void 0?Le.tryCatch(e)(null):Le.
     tryCatch(e)(null,n),s===Le.errorObj&&Ks(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=Le.tryCatch(e)(n);s===Le.errorObj&&Ks(s.e)}),
-    r}kr.default=wc});var _r=g(Qs=>{Qs.default=class{}});var Rt=g((ey,wr)=>{var Xs=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
+    r}kr.default=wc});var _r=g(Qs=>{Qs.default=class{}});var Rt=g((ty,wr)=>{var Xs=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
     37689,33560,45947,41818,54205,50076,62463,58334,9314,13379,1056,5121,25830,29895,17572,21637,42346,46411,34088,38153,58862,62927,50604,54669,13907,9842,5649,1584,
     30423,26358,22165,18100,46939,42874,38681,34616,63455,59390,55197,51132,18628,22757,26758,30887,2112,6241,10242,14371,51660,55789,59790,63919,35144,39273,43274,
     47403,23285,19156,31415,27286,6769,2640,14899,10770,56317,52188,64447,60318,39801,35672,47931,43802,27814,31879,19684,23749,11298,15363,3168,7233,60846,64911,52716,
@@ -3343,7 +3338,7 @@ data:
     ibed")}};et.default=Nr;function vd(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
     e)?[...e]:[e];n.sort((s,i)=>{let o=s.prio??1,a=i.prio??1;return o<a?-1:o>a?1:0});for(let s=0;s<n.length;s++){for(let i=0;i<r.length;i++){let o=r[i];if(o.ip===n[s].
     ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,Ze.sample)(r)),wi(t)}function wi(r){return{host:r.ip,port:Number(r.port)}}function Cd(){}});var Ei=g(qe=>{"use strict";Object.defineProperty(qe,"__esModule",{value:!0});qe.SentinelConnector=qe.StandaloneConnector=void 0;var Od=gi();qe.StandaloneConnector=
-    Od.default;var Ad=At();qe.SentinelConnector=Ad.default});var Ti=g((gy,xi)=>{"use strict";var Ri=require("assert"),rt=require("util");function Ue(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
+    Od.default;var Ad=At();qe.SentinelConnector=Ad.default});var Ti=g((Sy,xi)=>{"use strict";var Ri=require("assert"),rt=require("util");function Ue(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}rt.inherits(Ue,Error);Object.defineProperty(Ue.prototype,"name",{value:"RedisError",configurable:!0,writable:!0});
     function $r(r,e,t){Ri(e),Ri.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
     Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=n,this.offset=t,this.buffer=e}rt.inherits($r,Ue);Object.defineProperty(
@@ -3352,11 +3347,11 @@ data:
     Br.prototype,"name",{value:"ReplyError",configurable:!0,writable:!0});function Mt(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}rt.inherits(Mt,Ue);Object.defineProperty(Mt.prototype,"name",{value:"AbortError",configurable:!0,writable:!0});function qr(r){
     Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),Error.captureStackTrace(this,this.constructor)}rt.inherits(qr,Mt);Object.defineProperty(
-    qr.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});xi.exports={RedisError:Ue,ParserError:$r,ReplyError:Br,AbortError:Mt,InterruptError:qr}});var Ci=g((Sy,vi)=>{"use strict";var Pi=require("assert"),je=class extends Error{get name(){return this.constructor.name}},Ur=class extends je{constructor(e,t,n){
+    qr.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});xi.exports={RedisError:Ue,ParserError:$r,ReplyError:Br,AbortError:Mt,InterruptError:qr}});var Ci=g((by,vi)=>{"use strict";var Pi=require("assert"),je=class extends Error{get name(){return this.constructor.name}},Ur=class extends je{constructor(e,t,n){
     Pi(t),Pi.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
     return this.constructor.name}},jr=class extends je{constructor(e){let t=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=t}get name(){
     return this.constructor.name}},It=class extends je{get name(){return this.constructor.name}},Fr=class extends It{get name(){return this.constructor.name}};vi.exports=
-    {RedisError:je,ParserError:Ur,ReplyError:jr,AbortError:It,InterruptError:Fr}});var nt=g((by,Oi)=>{"use strict";var Md=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?Ti():Ci();Oi.exports=Md});var Ai=g(Wr=>{"use strict";Object.defineProperty(Wr,"__esModule",{value:!0});var Id=nt(),Hr=class extends Id.AbortError{constructor(e){let t=`Reached the max re\
+    {RedisError:je,ParserError:Ur,ReplyError:jr,AbortError:It,InterruptError:Fr}});var nt=g((ky,Oi)=>{"use strict";var Md=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?Ti():Ci();Oi.exports=Md});var Ai=g(Wr=>{"use strict";Object.defineProperty(Wr,"__esModule",{value:!0});var Id=nt(),Hr=class extends Id.AbortError{constructor(e){let t=`Reached the max re\
     tries per request limit (which is ${e}). Refer to "maxRetriesPerRequest" option for details.`;super(t),Error.captureStackTrace(this,this.constructor)}get name(){
     return this.constructor.name}};Wr.default=Hr});var Mi=g(Dt=>{"use strict";Object.defineProperty(Dt,"__esModule",{value:!0});Dt.MaxRetriesPerRequestError=void 0;var Dd=Ai();Dt.MaxRetriesPerRequestError=Dd.default});var Ii=g(Lt=>{"use strict";Object.defineProperty(Lt,"__esModule",{value:!0});Lt.PACKAGE_VERSION=void 0;Lt.PACKAGE_VERSION="6.0.0"});var Di=g(Yr=>{"use strict";Object.defineProperty(Yr,"__esModule",{value:!0});var Gr=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
     this.set[Vr(e)][t]=!0}del(e,t){delete this.set[Vr(e)][t]}channels(e){return Object.keys(this.set[Vr(e)])}isEmpty(){return this.channels("subscribe").length===0&&
@@ -3673,7 +3668,7 @@ data:
     _buildBatchContext"in this.redis?(0,Ou.traceBatch)(f,()=>this.redis._buildBatchContext(d)):f();return(0,Gn.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
     function(l){return this._transactions>0&&a.call(i),i.exec(l)},i};let{exec:t}=r;r.exec=function(n){return(0,Gn.default)(t.call(this).then(function(s){return Array.
     isArray(s)&&(s=(0,Vn.wrapMultiResult)(s)),s}),n)}}Qt.addTransactionSupport=Au});var jo=g(Yn=>{"use strict";Object.defineProperty(Yn,"__esModule",{value:!0});function Mu(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
-    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Yn.default=Mu});var Ho=g((Uy,Fo)=>{"use strict";function O(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
+    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Yn.default=Mu});var Ho=g((jy,Fo)=>{"use strict";function O(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
     3,this._list=new Array(4))}O.prototype.peekAt=function(e){var t=e;if(t===(t|0)){var n=this.size();if(!(t>=n||t<-n))return t<0&&(t+=n),t=this._head+t&this._capacityMask,
     this._list[t]}};O.prototype.get=function(e){return this.peekAt(e)};O.prototype.peek=function(){if(this._head!==this._tail)return this._list[this._head]};O.prototype.
     peekFront=function(){return this.peek()};O.prototype.peekBack=function(){return this.peekAt(-1)};Object.defineProperty(O.prototype,"length",{get:function(){return this.
@@ -3790,7 +3785,7 @@ data:
     C,"SentinelConnector",{enumerable:!0,get:function(){return Ko.default}});Object.defineProperty(C,"SentinelIterator",{enumerable:!0,get:function(){return Ko.SentinelIterator}});
     C.ReplyError=nt().ReplyError;Object.defineProperty(C,"Promise",{get(){return console.warn("ioredis v5 does not support plugging third-party Promise library anym\
     ore. Native Promise will be used."),Promise},set(r){console.warn("ioredis v5 does not support plugging third-party Promise library anymore. Native Promise will \
-    be used.")}});function zu(r,e){console.log(r?"Error: "+r:"Reply: "+e)}C.print=zu});var xp={};Xl(xp,{BASIC_CHECKS:()=>Vl});module.exports=Jl(xp);var E=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},_=class extends Error{};
+    be used.")}});function zu(r,e){console.log(r?"Error: "+r:"Reply: "+e)}C.print=zu});var Tp={};Xl(Tp,{BASIC_CHECKS:()=>Vl});module.exports=Jl(Tp);var E=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},_=class extends Error{};
     function I(r){return r.length===0?"none":r.join(", ")}async function W(r,e,t){let n=await Promise.allSettled(r.map(e)),s=n.flatMap(o=>o.status==="fulfilled"&&o.
     value!==void 0?[o.value]:[]);if(s.length>0)throw new E(I(s),t.expected,t.fix);let i=n.flatMap(o=>o.status==="rejected"?[R(o.reason)]:[]);if(i.length>0)throw new _(
     I(i))}function R(r){return r instanceof Error?r.message:String(r)}function Es(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
@@ -3799,7 +3794,7 @@ data:
     maxLag:Oe("MAX_LAG",1e3),flowControl:Ae("FLOW_CONTROL"),strict:Ae("STRICT"),holdsReplies:Ae("HOLDS_REPLIES"),syncsWrites:Ae("SYNCS_WRITES"),detectNodeLoss:Ae("D\
     ETECT_NODE_LOSS"),switchOverOnSlowDisk:Ae("SWITCH_OVER_ON_SLOW_DISK"),grace:Oe("GRACE",1e3,1)};function Oe(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(
     r,t,864e5/e)*e}}function Ae(r){return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function ec(r,e){return{variable:r,write:t=>t,read:t=>t.
-    oneOf(r,e)}}var Cp=Object.keys(Zl);var fr=require("node:net"),Ts=require("node:tls");function z(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
+    oneOf(r,e)}}var Op=Object.keys(Zl);var fr=require("node:net"),Ts=require("node:tls");function z(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
     t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function w({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}function Ps({user:r,
     password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function vs(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(r)}var tc=1e4,
     xs=Buffer.allocUnsafe(64*1024);function Me({host:r,port:e,path:t,tls:n},s){let o=s&&{buffer:xs,callback:l=>(s?.(xs.subarray(0,l)),!0)},a={host:r,port:e,onread:o,
@@ -3819,7 +3814,7 @@ data:
     y commas");return n(s).filter(i=>i!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.push(`${e} must be ${n}, ${s===void 0?
     "but is not set":`got '${s}'`}`),"")}};function pr(r){return r.split(" ").filter(e=>e!=="")}function oc(r){return(0,Ms.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
     test(r)}var Ls="/switchover";var P=3e3,Ie=2e3,K=500,_t=2e3,Ns=15e3,wt=6e4,$s=300,hr=7,Bs={switchover:60,observe:300},qs={min:10,max:600},mr={default:4,max:8},Us=50,js=200,Fs=6e4,V={promotable:15e3,
-    flowing:1e4,steady:1e3,readBack:3e4},$p=V.promotable+V.flowing+4e4+2*V.readBack;var ac=["verify","switchover","observe"];function Hs(r){let e={MODE:"verify",READY_TIMEOUT:`${$s}`};return Is({...e,...r},t=>{let n=t.oneOf("MODE",ac),s=pc(t,"P\
+    flowing:1e4,steady:1e3,readBack:3e4},Bp=V.promotable+V.flowing+4e4+2*V.readBack;var ac=["verify","switchover","observe"];function Hs(r){let e={MODE:"verify",READY_TIMEOUT:`${$s}`};return Is({...e,...r},t=>{let n=t.oneOf("MODE",ac),s=pc(t,"P\
     ASSWORD_FILE");return{mode:n,topology:t.text("TOPOLOGY",/^[a-z]([-a-z0-9]*[a-z0-9])?$/,"a topology's name"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters\
     , digits, '.', '-', '_'"),sentinels:lc(t),...t.has("HOLDS_REPLIES")&&{holdsReplies:!0},services:cc(t),servers:t.number("EXPECTED_SERVERS",1),quorum:t.number("EX\
     PECTED_QUORUM",1),minReplicas:t.number("EXPECTED_MIN_REPLICAS",0),maxLagSeconds:t.number("EXPECTED_MAX_LAG",0),agentPort:t.has("AGENT_PORT")?t.number("AGENT_POR\
@@ -3906,7 +3901,7 @@ data:
     this.redis.on("error",t=>{this.lastError=t})}async ask(e,...t){try{return this.redis.status==="wait"&&await this.connect(),await this.redis.call(e,...t)}catch(n){
     throw this.explained(n)}}close(){this.redis.disconnect()}async connect(){let e=this.redis.connect().then(()=>!0);if(!await Z(2*P,e))throw new Error("connecting \
     timed out")}explained(e){let n=!tr(e)&&/Connection is closed|max retries per request/.test(R(e))?this.lastError??e:e;if(tr(n))return new be(n.message);let s=/timed? ?out/i.
-    test(R(n))?pt():R(n);return new Se(`${this.address}: ${s}`)}};function tr(r){return r instanceof rr.ReplyError}var oa=require("node:crypto");var nr="redis-sentinel:",yh=`${nr}agent:mark`,hh=`${nr}agent:confirm`;var Ge=class{prefix=`${nr}verification:${(0,oa.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}:${e}`}toWrite(e){let t=this.name(
+    test(R(n))?pt():R(n);return new Se(`${this.address}: ${s}`)}};function tr(r){return r instanceof rr.ReplyError}var oa=require("node:crypto");var nr="redis-sentinel:",hh=`${nr}agent:mark`,mh=`${nr}agent:confirm`;var Ge=class{prefix=`${nr}verification:${(0,oa.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}:${e}`}toWrite(e){let t=this.name(
     e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var ya=require("node:timers/promises");var ua=require("node:dns/promises");function uf(r){let e=is(r),t=n=>Number(e.get(n)??-1);return{master:os(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
     replicaCount:t("num-slaves"),otherSentinelCount:t("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:t("last-ok-ping-reply"),monitorsReplica:e.
     get("role-reported")==="slave"||void 0}}function ff(r){return H(r)?r.map(e=>os(is(e))):[]}function pf(r){return(H(r)?r.map(is):[]).map(t=>({...os(t),priority:Number(
@@ -3962,8 +3957,8 @@ data:
     (s<0||s>=bf)}async function vf(r,e){let t=ts(await r.info("replication"));for(let n=performance.now()+Ie;performance.now()<n;){let{replicationId:s,offset:i}=ts(
     await e.info("replication"));if(s===t.replicationId&&i>=t.offset)return;await(0,ya.setTimeout)(Sf)}throw new _(`${e.address} did not catch up with the master wi\
     thin ${Ie} ms`)}function ir(r,e){return r.ask("EVAL_RO",_f,"1",e)}var ga=8379;var Sa=8381;var as=6381;function ba(r){return r.split(`
-    `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:Cf(t("\
-    addr")),field:t}})}function ka({field:r}){return r("flags").includes("U")}function Cf(r){return r.startsWith("/")?"relay":r.replace(/:\d+$|[[\]]/g,"")}var _a="backup";var ls="aUTH";var Ea=20;async function xa({settings:r}){let{sentinels:e}=r,t={expected:`port ${6379} for the master and ${as} for replicas`,fix:"wait until the rolling update\
+    `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:Of(t("\
+    addr")),field:t}})}function ka({field:r}){return r("flags").includes("U")}var Cf="relay";function Of(r){return r.startsWith("/")?Cf:r.replace(/:\d+$|[[\]]/g,"")}var _a="backup";var ls="aUTH";var Ea=20;async function xa({settings:r}){let{sentinels:e}=r,t={expected:`port ${6379} for the master and ${as} for replicas`,fix:"wait until the rolling update\
      to the durable profile has replaced every pod"};return await Pe(e,r,t,async n=>{let s=await sr(n,r.masterName,P);if("kind"in s)throw xe(s,n.address);let i=[...s.
     master.port===6379?[]:[s.master],...s.replicas.filter(({port:o})=>o!==as)];return i.length===0?void 0:`${n.address} returns ${I(i.map(w))}`}),`all ${e.length} S\
     entinels send clients to the relay`}async function Ta({client:r,keys:e,settings:t}){let n=e.toWrite("held");for(let s=0;s<Ea;s++){let i=Number((await Ra(r)).get(
@@ -3971,19 +3966,19 @@ data:
     as acknowledged when only ${o} replicas had confirmed it`,`at least ${t.minReplicas}`,"check that the master's pod runs the gateway container, and that its Serv\
     ice has not been edited")}return`all ${Ea} test writes were acknowledged only after ${t.minReplicas} of the replicas had confirmed them`}async function Pa({survey:r,
     settings:e}){let t={expected:"every application to connect through the relay",fix:"point these clients to the Sentinels or the master Service, and restart them"};
-    return await Pe(J(await r()),e,t,async n=>{let s=Of(String(await n.ask("CLIENT","LIST")));return s.length===0?void 0:`${I(s)} connected directly to ${n.address}`}),
-    "no application is connected directly to a server"}function Of(r){let e=ba(r).filter(n=>!ka(n)).map(({host:n,field:s})=>({host:n,isOwn:/^(agent|sentinel)-/.test(
+    return await Pe(J(await r()),e,t,async n=>{let s=Af(String(await n.ask("CLIENT","LIST")));return s.length===0?void 0:`${I(s)} connected directly to ${n.address}`}),
+    "no application is connected directly to a server"}function Af(r){let e=ba(r).filter(n=>!ka(n)).map(({host:n,field:s})=>({host:n,isOwn:/^(agent|sentinel)-/.test(
     s("name"))||/[MS]/.test(s("flags"))||["mover",_a].includes(s("user"))})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);return[...new Set(
     e.map(({host:n})=>n))].filter(n=>!t.has(n))}async function Ra(r){return Ve(String(await r.ask("INFO","replication")))}function va(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var Af=1;function Ye(r){return va(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),Af)}var or=require("node:http");function Ca(r,e){let t=()=>Me(r).setTimeout(e.timeout??0);return(0,or.request)({host:r.host,port:r.port,...e,createConnection:t})}function ht(r,e){return new Promise(
+    rs that generated the manifests.`)}var Mf=1;function Ye(r){return va(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),Mf)}var or=require("node:http");function Ca(r,e){let t=()=>Me(r).setTimeout(e.timeout??0);return(0,or.request)({host:r.host,port:r.port,...e,createConnection:t})}function ht(r,e){return new Promise(
     (t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(e)})}async function cs(r,e=Number.POSITIVE_INFINITY){let t=[],n=0;for await(let s of r){if(n+=s.length,n>e)throw new Error(`the file is larger than ${e} bytes`);t.push(
     s)}return Buffer.concat(t).toString()}async function ze(r){return cs(await ht((0,or.request)(r)))}var Oa=require("node:timers/promises"),ds=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
     this.delayMs=Math.min(2*t,this.maxMs),await(0,Oa.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Ke(r,e){let{delayMs:t,maxDelayMs:n=t,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new ds(t,n);for(let d=1;;d++){try{return await r()}catch(f){if(performance.now()>
-    a)throw f;o?.(f,d)}await l.wait(i)}}var Mf=["AgentsUnreachable","FailoverImpossible"];async function Aa({settings:r,survey:e}){let t=z(M(await e())[0]??"")?.host;if(t===void 0)throw new _("no Sent\
-    inel reports a master");return Ke(()=>If(t,r.agentPort),{delayMs:K,timeoutMs:_t})}async function If(r,e){let t=await ze({host:r,port:e,path:"/status",timeout:P}).
+    a)throw f;o?.(f,d)}await l.wait(i)}}var If=["AgentsUnreachable","FailoverImpossible"];async function Aa({settings:r,survey:e}){let t=z(M(await e())[0]??"")?.host;if(t===void 0)throw new _("no Sent\
+    inel reports a master");return Ke(()=>Df(t,r.agentPort),{delayMs:K,timeoutMs:_t})}async function Df(r,e){let t=await ze({host:r,port:e,path:"/status",timeout:P}).
     catch(o=>{throw new _(`the agent of the master ${r} does not reply: ${R(o)}`)}),{conditions:n,known:s}=Ye(t);if(!n||s?.servers[s.plan.me]?.info?.role!=="master")
-    throw new _(`the agent at ${r} does not report its server as master`);let i=n.filter(({type:o})=>Mf.includes(o));if(i.length===0)return"the other pods can repla\
+    throw new _(`the agent at ${r} does not report its server as master`);let i=n.filter(({type:o})=>If.includes(o));if(i.length===0)return"the other pods can repla\
     ce the master";throw new E(`that the master's agent reports "${i.map(({message:o})=>o).join(" ")}"`,"that the other pods can replace the master",`start all pods\
     , and allow traffic between them, including port ${Sa}`)}var Ia=require("node:timers/promises");var Ma={VolumeNotWritable:{finding:"error",blocksStart:!0,fix:"Give the volume's folder to that user with `chown -R` on its node, or set `pod.securityContext.ru\
     nAsUser` to its owner if that is not root: see docs/runbooks.md#redissentinelvolumenotwritable"},VolumeTooNew:{finding:"error",blocksStart:!0,fix:"Synthesize th\
@@ -3991,11 +3986,11 @@ data:
     finding:"error",blocksStart:!0,fix:"Give each PersistentVolume its own folder: see docs/runbooks.md#redissentinelvolumeshared"},LauncherUnreachable:{finding:"er\
     ror",blocksStart:!0,fix:"Remove `pod.runtimeClassName`, or make the runtime share the volume `run`: see docs/platforms.md#gvisor"},HelloIgnored:{finding:"error",
     fix:"Set `engine` to a tested version: see docs/runbooks.md#redissentinelhelloignored"},HardLinksUnsupported:{finding:"warning",fix:"Use block storage instead o\
-    f a file share: see docs/runbooks.md#redissentinelhardlinksunsupported"}};var Df=2e3,Lf=1e4;async function Da({settings:{memberAgents:r=[]}}){let e=async o=>{let a=await Na(o);if(!a.known||a.isTestingSentinel)throw new _(`the agent of\
-     ${o.host} has no result yet`);return $a(o,a)},t={delayMs:K,timeoutMs:Lf},n=await Promise.allSettled(r.map(o=>Ke(()=>e(o),t))),s=Ba(n);qa(s.filter(({finding:o})=>o===
+    f a file share: see docs/runbooks.md#redissentinelhardlinksunsupported"}};var Lf=2e3,Nf=1e4;async function Da({settings:{memberAgents:r=[]}}){let e=async o=>{let a=await Na(o);if(!a.known||a.isTestingSentinel)throw new _(`the agent of\
+     ${o.host} has no result yet`);return $a(o,a)},t={delayMs:K,timeoutMs:Nf},n=await Promise.allSettled(r.map(o=>Ke(()=>e(o),t))),s=Ba(n);qa(s.filter(({finding:o})=>o===
     "error"));for(let o of n)if(o.status==="rejected")throw o.reason;let i=`all ${r.length} pods can use their volume, runtime and engine`;return s.length===0?i:`${i}\
     , with a warning: ${s.map(({found:o})=>o).join(" ")}`}async function La({memberAgents:r=[]},e,t){let n=new AbortController,s=async()=>{for(;;){await(0,Ia.setTimeout)(
-    Df,void 0,{signal:n.signal});let i=r.map(async o=>$a(o,await Na(o)));qa(Ba(await Promise.allSettled(i)).filter(({blocksStart:o})=>o))}};try{return await Promise.
+    Lf,void 0,{signal:n.signal});let i=r.map(async o=>$a(o,await Na(o)));qa(Ba(await Promise.allSettled(i)).filter(({blocksStart:o})=>o))}};try{return await Promise.
     race([t(AbortSignal.any([e,n.signal])),s()])}finally{n.abort()}}async function Na({host:r,port:e}){let t=await ze({host:r,port:e,path:"/status",timeout:P}).catch(
     n=>{throw new _(`the agent of ${r} does not reply: ${R(n)}`)});return Ye(t)}function $a({host:r},{conditions:e=[]}){let t=Ma;return e.flatMap(({type:n,message:s})=>{
     let i=t[n];return i?[{...i,found:`${r}: ${s}`}]:[]})}function Ba(r){return r.flatMap(e=>e.status==="fulfilled"?e.value:[])}function qa(r){if(r.length!==0)throw new E(
@@ -4007,14 +4002,14 @@ data:
     i=[],o=[];return(t==="all"?o:i).push(...s),(t!==void 0?o:i).push(...n),{withPassword:i,withoutPassword:o}}function Ga(r,e){if(e===0)return`refused on all ${r} s\
     ervers and Sentinels`;let t=`${e} servers and Sentinels have no password, as configured`;return r===0?`all ${t}`:`refused on ${r}; ${t}`}async function us(r,{settings:e},t,n){
     let s=await Te(r,{tls:e.tls},o=>o.errorOf(...t)),i=t[0]===ls?"with a wrong password":"without a password";if(s===void 0)return n&&`${w(r)} accepts clients ${i}`;
-    if(!(n&&s.startsWith(n)))return`${w(r)} replied '${s}' ${i}`}var Nf=864e5;async function Ya({survey:r,settings:e}){let t=[...J(await r()),...e.sentinels],n=[],s=Number.
-    POSITIVE_INFINITY;await W(t,async a=>{let l=await $f(a,e);n.push(l);let d=Date.parse(l.valid_to);s=Math.min(s,d);let f=(d-Date.now())/Nf;return f<hr?`the certif\
+    if(!(n&&s.startsWith(n)))return`${w(r)} replied '${s}' ${i}`}var $f=864e5;async function Ya({survey:r,settings:e}){let t=[...J(await r()),...e.sentinels],n=[],s=Number.
+    POSITIVE_INFINITY;await W(t,async a=>{let l=await Bf(a,e);n.push(l);let d=Date.parse(l.valid_to);s=Math.min(s,d);let f=(d-Date.now())/$f;return f<hr?`the certif\
     icate of ${w(a)} expires in ${f.toFixed(1)} days, on ${Ua(d)}`:void 0},{expected:`certificates that are valid for at least ${hr} more days`,fix:"renew the certi\
     ficate in its Secret; see docs/day-2.md#renew-the-certificate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,Fa.checkServerIdentity)(o,a)))throw new E(`a \
     certificate does not include ${o}`,"the host of 'access.external' in every certificate","add the host to the certificate in its Secret");return`verified on ${t.
-    length} servers and Sentinels; the earliest expiry is on ${Ua(s)}`}function $f({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Me({host:r,port:e,tls:t}),
+    length} servers and Sentinels; the earliest expiry is on ${Ua(s)}`}function Bf({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Me({host:r,port:e,tls:t}),
     o=a=>s(new Se(`${w({host:r,port:e})}: ${a}`));i.setTimeout(P,()=>i.destroy(new Error(pt()))),i.once("error",({message:a})=>o(a)),i.once("close",()=>o("the conne\
-    ction was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function Ua(r){return new Date(r).toISOString().slice(0,10)}var za=require("node:timers/promises");async function Ka(r,e,t){let n=async s=>{for(;;){let i=await Bf(s,r).catch(R);if(i===void 0||Date.now()>=e)return i;await(0,za.setTimeout)(K,void 0,{signal:t})}};
+    ction was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function Ua(r){return new Date(r).toISOString().slice(0,10)}var za=require("node:timers/promises");async function Ka(r,e,t){let n=async s=>{for(;;){let i=await qf(s,r).catch(R);if(i===void 0||Date.now()>=e)return i;await(0,za.setTimeout)(K,void 0,{signal:t})}};
     return await W(r.services,n,{expected:"a reply through every Service",fix:`run cdk8s-redis-sentinel status ${r.topology} to find the broken Service, proxy or Ne\
 immutable: true
 ---
@@ -4033,10 +4028,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-b98cce0a
+  name: quickstart-verify-3d361263
 data:
   verify.cjs.part2: |
-    tworkPolicy`}),`replies through ${I(r.services.map(({address:s})=>w(s)))}`}function Bf({address:r,target:e},t){let{user:n,tls:s}=t,{password:i}=t,o={user:n,password:i,
+    tworkPolicy`}),`replies through ${I(r.services.map(({address:s})=>w(s)))}`}function qf({address:r,target:e},t){let{user:n,tls:s}=t,{password:i}=t,o={user:n,password:i,
     tls:s&&{...s,checkServerIdentity:()=>{}}};return Te(r,o,async a=>{let[l]=await a.ask("ROLE");return(e==="read"?l==="slave"||l==="master":l===e)?void 0:`${a.address}\
      routes to a ${l}`})}var ar="if a rolling update is in progress, wait until it has finished. Otherwise,";async function Qa({survey:r}){let e=await r(),t=ps(e),n=e.sentinels.flatMap(
     ({address:i,failure:o})=>o?[`${i} (${o})`]:[]);if(n.length>0)throw new E(`no reply from ${I(n)}`,`a reply from all ${e.sentinels.length} Sentinels`,"check the l\
@@ -4054,13 +4049,13 @@ data:
     SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel","bring the unreachable Sentinels back, because no failover is \
     possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and CKQUORUM is OK`}function ps(r){let e=r.sentinels.flatMap(({address:t,
     view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new _("no Sentinel replies any more");return e}async function Za({survey:r,settings:e}){let t=await r(),
-    n=qf(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, but its ROLE is ${n.view.role}`],...n.view.online.length===
-    s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...Uf(t,n.address),...t.sentinels.flatMap(({address:o,view:a})=>a?jf(o,a.replicas,s):[])];if(i.
+    n=Uf(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, but its ROLE is ${n.view.role}`],...n.view.online.length===
+    s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...jf(t,n.address),...t.sentinels.flatMap(({address:o,view:a})=>a?Ff(o,a.replicas,s):[])];if(i.
     length>0)throw new E(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`${ar} run cdk8s-redis-sentinel status ${e.topology}; \
-    to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked replicas`}function qf(r){let[e]=M(r),t=r.servers.
-    find(n=>n.address===e);if(t?.view===void 0)throw new _(`master ${e??"unknown"}: ${t?.failure??"no Sentinel reports a master"}`);return t}function Uf(r,e){return r.
+    to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked replicas`}function Uf(r){let[e]=M(r),t=r.servers.
+    find(n=>n.address===e);if(t?.view===void 0)throw new _(`master ${e??"unknown"}: ${t?.failure??"no Sentinel reports a master"}`);return t}function jf(r,e){return r.
     servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="replica"?[`${t} is a second ${n.role}`]:n.follows!==
-    e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}'`])}function jf(r,e,t){let n=e.filter(s=>ke(s)!=="").
+    e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}'`])}function Ff(r,e,t){let n=e.filter(s=>ke(s)!=="").
     map(s=>`Sentinel ${r} sees ${w(s)} ${ke(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} replicas`,...n]}var fs="replicated by the verification";async function el(r){
     let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;await e.ask("SET",s,fs);let o=Date.now(),a=await e.ask("WAIT",String(i),String(Ie)),l=Date.
     now()-o;if(Number(a)!==i)throw new E(`WAIT confirmed a write on only ${a} of the replicas within ${Ie} ms`,`${i}`,"find the lagging replica with INFO replicatio\
@@ -4073,15 +4068,15 @@ data:
     let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-replicas-max-lag",e.maxLagSeconds]);let n=t.map(([o,a])=>`${o} ${a}`).join(", "),s=t.
     map(([o,a])=>`CONFIG SET ${o} ${a}`).join(", "),i={expected:`${n} on each server`,fix:`${ar} run ${s} on these servers, and find the client that changed the con\
     figuration`};return await Pe(J(await r()),e,i,async o=>{let l=(await Promise.all(t.map(([d])=>o.ask("CONFIG","GET",d)))).map(d=>Array.isArray(d)?Number(d[1]):Number.
-    NaN);if(!t.every(([,d],f)=>l[f]===d))return`${t.map(([d],f)=>`${d} ${l[f]}`).join(", ")} on ${o.address}`}),`${n} on each server`}var ur=require("node:crypto"),Ol=require("node:stream/consumers"),gt=require("node:timers/promises");var ys=require("node:crypto");function Ff(r,e){return(0,ys.createHmac)("sha256",e).update(r).digest("hex")}function sl(r,e,t){return Ff(`switchover ${r} ${e}`,t)}function il(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var ol="/incarnation",al="x-signature";function Hf(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&il(
-    n,s)<=0}function ll(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!Hf(r)}function cl(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
+    NaN);if(!t.every(([,d],f)=>l[f]===d))return`${t.map(([d],f)=>`${d} ${l[f]}`).join(", ")} on ${o.address}`}),`${n} on each server`}var ur=require("node:crypto"),Ol=require("node:stream/consumers"),gt=require("node:timers/promises");var ys=require("node:crypto");function Hf(r,e){return(0,ys.createHmac)("sha256",e).update(r).digest("hex")}function sl(r,e,t){return Hf(`switchover ${r} ${e}`,t)}function il(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var ol="/incarnation",al="x-signature";function Wf(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&il(
+    n,s)<=0}function ll(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!Wf(r)}function cl(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
     find((t,n)=>t?.head===n&&e(n))?.head}function dl(r,e){let t=[...r].sort((l,d)=>l-d),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
-    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var Wf=2e3;function ul(r,e,t,n){let{acks:s}=e,i=yl(s,t),o=dl(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:d=null,healthyAt:f}=r;return{
+    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var Vf=2e3;function ul(r,e,t,n){let{acks:s}=e,i=yl(s,t),o=dl(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:d=null,healthyAt:f}=r;return{
     from:a,to:l,outageMs:Math.round(o.ms),healthyMs:f===void 0?null:Math.round(f-(r.orderedAt??o.from)),pausedMs:d===null?null:Math.round(d),writers:n,acknowledged:s.
     length,lost:i.length,confirmed:s.filter(({confirmed:y})=>y).length,lostConfirmed:i.filter(({confirmed:y})=>y).length,refused:e.refused,unanswered:e.unanswered}}
     function fl(r,{acks:e},t,n){let s=[],i=yl(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
     length} acknowledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"check the logs of the Sentinels and agents for a split brain, or for a FAILOVER th\
-    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>Wf?s.push({found:`\
+    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>Vf?s.push({found:`\
     no write acknowledged in the last ${hl(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
     to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel status to find the caus\
     e. If the recovery was only slow, raise the drill's 'limit'"}),s}function pl(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
@@ -4091,28 +4086,28 @@ data:
     disconnectTimeout:200,retryStrategy:()=>hs,sentinelRetryStrategy:()=>hs,sentinelReconnectStrategy:()=>1e3,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,
     enableOfflineQueue:!1,reconnectOnError:t=>t.message.startsWith("READONLY")});for(let t of["error","sentinelError"])this.redis.on(t,n=>{this.lastError=R(n)});this.
     redis.on("end",()=>setTimeout(()=>this.reopen(),hs))}get open(){return this.redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.
-    closed||this.redis.connect().catch(()=>{})}};var Vf=500,Gf=1800,cr=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new lr(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
+    closed||this.redis.connect().catch(()=>{})}};var Gf=500,Yf=1800,cr=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new lr(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
     resolve();stopped=!1;refusal="";start(){this.running=Promise.all(this.connections.map((e,t)=>this.write(e,t)))}get flowing(){return this.acknowledgedWriters.size===
     this.drill.writers}get lastError(){return this.refusal||(this.connections.find(({open:e})=>!e)?.lastError??"none")}async stop(){this.stopped=!0,await this.running;
     for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/Us,1e3*n*s/Fs),o=performance.now();for(let a=0;!this.
     stopped;a++)e.open?await this.writeOnce(e,t,String(a)):this.refused++,o=Math.max(o+i,performance.now()),await(0,Sl.setTimeout)(Math.max(0,o-performance.now()))}async writeOnce({
-    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",Gf),a=e.wait(i,Vf).catch(()=>0);try{await o;let l=performance.
+    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",Yf),a=e.wait(i,Gf).catch(()=>0);try{await o;let l=performance.
     now();this.acknowledgedWriters.add(t),this.acks.push({key:s,value:n,at:l,confirmed:await a>=i})}catch(l){await a,tr(l)?(this.refused++,this.refusal=R(l)):this.unanswered++}}},
     gl=500,bl=1e3;async function kl(r,e){let t=new Map;return await wl(r,e,"MGET",(n,s)=>{let i=H(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="string"?i[o]:
-    null)}),t}function _l(r,e){return wl(r,e,"UNLINK",()=>{})}async function wl(r,e,t,n){let s=performance.now()+V.readBack,i,o=0,a=async l=>{let d=i??await la(Yf(r),
+    null)}),t}function _l(r,e){return wl(r,e,"UNLINK",()=>{})}async function wl(r,e,t,n){let s=performance.now()+V.readBack,i,o=0,a=async l=>{let d=i??await la(zf(r),
     o++);if(!(d instanceof Y))throw new Error(ge(d));let f=await d.send([t,...l],bl);if(i=f.kind==="reply"?d:void 0,f.kind==="reply")return f.reply;throw d.close(),
     new Error(ge(f))};try{for(let l=0;l<e.length;l+=gl){let d=e.slice(l,l+gl);n(d,await Ke(()=>a(d),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
-    function Yf({masterName:r,sentinels:e,user:t,password:n,tls:s}){let i=bl;return{masterName:r,sentinels:()=>e.map(o=>({...o,user:t,password:n,tls:s,connectTimeoutMs:i})),
+    function zf({masterName:r,sentinels:e,user:t,password:n,tls:s}){let i=bl;return{masterName:r,sentinels:()=>e.map(o=>({...o,user:t,password:n,tls:s,connectTimeoutMs:i})),
     server:(o,a)=>({host:o,port:a,user:t,password:n,tls:s,connectTimeoutMs:i})}}var El=require("node:http");function Rl(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[cl(e)??-1];a&&t(a)});Promise.
-    allSettled(n).then(()=>t(void 0))})}var zf=64*1024;async function xl({host:r,port:e},t){let n=await ht((0,El.request)({host:r,port:e,path:ol,timeout:t})),s=await cs(
-    n,zf);return n.statusCode===200?JSON.parse(s):void 0}function gs(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=M(r);return n===void 0||s.length>0?t:[...t,...Kf(
-    r,n,e.servers-1)]}function Kf(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
+    allSettled(n).then(()=>t(void 0))})}var Kf=64*1024;async function xl({host:r,port:e},t){let n=await ht((0,El.request)({host:r,port:e,path:ol,timeout:t})),s=await cs(
+    n,Kf);return n.statusCode===200?JSON.parse(s):void 0}function gs(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=M(r);return n===void 0||s.length>0?t:[...t,...Qf(
+    r,n,e.servers-1)]}function Qf(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
     view.role!=="master")return[`the Sentinels report ${e} as master, but it is a ${n.view.role}`];let{online:s}=n.view;return s.length>=t?[]:[`${s.length} of ${t} \
     replicas linked to master ${e} (linked: ${I(s)})`]}function dr(r,e){let t=M(r),n=r.sentinels.flatMap(({address:a,view:l})=>l?[{address:a,view:l}]:[]),s=r.servers.
     flatMap(({view:a})=>a?[a]:[]),i=s.filter(({role:a,link:l,follows:d})=>a==="replica"&&l==="connected"&&d===t[0]),o=s.find(({role:a})=>a==="master")?.goodReplicas;
-    return[...t.length>1?[`the Sentinels to agree on one of the masters ${I(t)}`]:[],...n.flatMap(({address:a,view:l})=>Qf(l,e).map(d=>`Sentinel ${a}: ${d}`)),...i.
+    return[...t.length>1?[`the Sentinels to agree on one of the masters ${I(t)}`]:[],...n.flatMap(({address:a,view:l})=>Xf(l,e).map(d=>`Sentinel ${a}: ${d}`)),...i.
     length<e.servers-1?[`${i.length} of ${e.servers-1} replicas report that they are connected to the master`]:[],...o!==void 0&&o<e.minReplicas?[`${o} replicas are\
-     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function Qf(r,e){let t=o=>o.filter(a=>ke(a)==="").length,n=ke(r.master),s=e.sentinels.length-
+     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function Xf(r,e){let t=o=>o.filter(a=>ke(a)==="").length,n=ke(r.master),s=e.sentinels.length-
     1,i=e.servers-1;return[...n===""?[]:[`sees the master as ${n}`],...t(r.otherSentinels)<s?[`sees ${t(r.otherSentinels)} of ${s} other Sentinels`]:[],...t(r.replicas)<
     i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function Tl(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await Z(s-
     Date.now(),ve(r),t)??o;let a=o===void 0?["the first replies"]:gs(o,r),l=o===void 0||a.length>0?a:dr(o,r);if(o!==void 0&&l.length===0)return o;let d=Date.now(),f=`${((d-
@@ -4124,68 +4119,68 @@ data:
      complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&ll(l))return"this site is a standby with a complete copy of the data. The rem\
     aining checks run only on an active site";if(i&&!r.drill&&f&&d?.state==="complete")return`receiving data: the copy of ${d.source} is complete. The remaining che\
     cks run only after the cutover`;let y=d?`the load from ${d.source} is ${d.state}`:"the load has not started",h=l?`receiving data: ${y}`:"the agents do not reply\
-    , or have not elected a server to receive the data";if(Date.now()>=n)throw new _(`not ready (READY_TIMEOUT): ${h}`);a(h),await mt(K,n,t)}}async function Al(r,e){let t=await Jf(r,e),n=new Ge,s=new cr(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await Zf(
-    r,t,s);return await ep(r,o,s,a)}finally{await s.stop(),await _l(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
-    e within 30 minutes: ${R(o)}`)}),process.off("unhandledRejection",i)}}async function Jf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
+    , or have not elected a server to receive the data";if(Date.now()>=n)throw new _(`not ready (READY_TIMEOUT): ${h}`);a(h),await mt(K,n,t)}}async function Al(r,e){let t=await Zf(r,e),n=new Ge,s=new cr(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await ep(
+    r,t,s);return await tp(r,o,s,a)}finally{await s.stop(),await _l(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
+    e within 30 minutes: ${R(o)}`)}),process.off("unhandledRejection",i)}}async function Zf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
     ({name:i})=>i);if(n.length>0)throw Cl(`${I(n)} not healthy`,"Fix these checks first");let s=await Dl(r,V.promotable,Ml(r),e);if(typeof s!="string")return s;throw Cl(
     s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function Cl(r,e){return new _(`the drill was refused, because a failover \
-    needs full redundancy: ${r}. ${e}`)}async function Zf({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=M(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,
+    needs full redundancy: ${r}. ${e}`)}async function ep({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=M(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,
     began:a},f,y=async h=>{let S=await Dl(r,l-performance.now(),h,n);if(typeof S!="string")return S;throw new _(`the drill's limit of ${e.limitSeconds} s has expire\
-    d; still waiting for: ${S}`)};i.start();try{await sp(i,n),await(0,gt.setTimeout)(V.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
-    running; switching over from the master ${o}`),d={...d,...await ip(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
-    l times out in ${e.limitSeconds} s`);let h=rp(o);d={...d,to:M(await y(h)).find(S=>S!==o)},await y(()=>np(r,o)),await y(S=>[...h(S),...Ml(r)(S)]),d={...d,healthyAt:performance.
+    d; still waiting for: ${S}`)};i.start();try{await ip(i,n),await(0,gt.setTimeout)(V.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
+    running; switching over from the master ${o}`),d={...d,...await op(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
+    l times out in ${e.limitSeconds} s`);let h=np(o);d={...d,to:M(await y(h)).find(S=>S!==o)},await y(()=>sp(r,o)),await y(S=>[...h(S),...Ml(r)(S)]),d={...d,healthyAt:performance.
     now()},await(0,gt.setTimeout)(V.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...d,ended:performance.now()},
-    failure:f}}async function ep({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof E?[]:[R(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.
+    failure:f}}async function tp({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof E?[]:[R(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.
     acks.length} writes acknowledged, but not read back to check for losses`;try{a=await kl(r,[...a.keys()]);let f=ul(n,s,a,e.writers);t(f),l=pl(f)}catch(f){o.push(
     `the writes could not be read back from a master: ${R(f)}`)}let d=fl(n,s,a,e);if(i instanceof E&&d.unshift(i),d.length>0)throw new E([...d.map(f=>f.found),...o,
     l].join("; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(d.map(f=>f.fix))].join("; "));if(o.length>0)throw new _(
-    [...o,l].join("; "));return l}var tp=1e3;function Ml(r){return e=>{let t=gs(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
+    [...o,l].join("; "));return l}var rp=1e3;function Ml(r){return e=>{let t=gs(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
     filter(({priority:l})=>l===0)??[]).map(l=>`Sentinel ${i}: cannot promote ${w(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...dr(e,r),...n,
-    ...s]}}function rp(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
-    t ${r}`]}async function np({agentPort:r},e){if(r===void 0)return[];let t={host:z(e)?.host??e,port:r},n=await Il(t);return n?n.isStopping?[`the replacement of th\
+    ...s]}}function np(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
+    t ${r}`]}async function sp({agentPort:r},e){if(r===void 0)return[];let t={host:z(e)?.host??e,port:r},n=await Il(t);return n?n.isStopping?[`the replacement of th\
     e pod of ${e}`]:[]:[`a reply from the agent at ${w(t)}`]}function Il(r){return ze({...r,path:"/status",timeout:P}).then(Ye,()=>{})}async function Dl(r,e,t,n){let s=Date.
-    now()+Math.max(e,tp),i=["the first replies"];for(;;){let o=ve(r).then(async l=>({survey:l,lacking:await t(l)})),a=await Z(s-Date.now(),o,n);if(a?.lacking.length===
-    0)return a.survey;if(i=a?.lacking??i,Date.now()>=s)return I(i);await mt(js,s,n)}}async function sp(r,e){let t=Date.now()+V.flowing;for(;!r.flowing;){if(Date.now()>
-    t){let n=V.flowing/1e3;throw new _(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,gt.setTimeout)(20,void 0,{signal:e})}}async function ip(r,e,t){
+    now()+Math.max(e,rp),i=["the first replies"];for(;;){let o=ve(r).then(async l=>({survey:l,lacking:await t(l)})),a=await Z(s-Date.now(),o,n);if(a?.lacking.length===
+    0)return a.survey;if(i=a?.lacking??i,Date.now()>=s)return I(i);await mt(js,s,n)}}async function ip(r,e){let t=Date.now()+V.flowing;for(;!r.flowing;){if(Date.now()>
+    t){let n=V.flowing/1e3;throw new _(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,gt.setTimeout)(20,void 0,{signal:e})}}async function op(r,e,t){
     let{sentinels:n,servers:s}=await ve(r),i=[...n,...s].flatMap(({address:h,failure:S})=>S?`${h}: ${S}`:[]);if(i.length>0)throw new _(`the switchover was refused, \
     and the master was not moved: ${I(i)}`);t.throwIfAborted();let[o=""]=M(e),a={host:z(o)?.host??o,port:ga},l=Math.max(...e.sentinels.map(({view:h})=>h?.configEpoch??
-    0)),d=(0,ur.randomUUID)(),f=performance.now();await op(r,a,{id:d,epoch:l}).catch(h=>{throw new _(`the switchover request to the agent at ${w(a)} failed: ${R(h)}`)});
-    let y=await ap(a,d,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new E(`the master's agent ${y.outcome} the switchover: ${y.reason}`,
-    "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function op({topology:r,password:e="",
+    0)),d=(0,ur.randomUUID)(),f=performance.now();await ap(r,a,{id:d,epoch:l}).catch(h=>{throw new _(`the switchover request to the agent at ${w(a)} failed: ${R(h)}`)});
+    let y=await lp(a,d,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new E(`the master's agent ${y.outcome} the switchover: ${y.reason}`,
+    "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function ap({topology:r,password:e="",
     tls:t},n,s){let i=JSON.stringify(s),o=(0,ur.createHash)("sha256").update(e).digest("hex"),a={[al]:sl(r,i,o)},l={method:"POST",path:Ls,headers:a,timeout:P},d=await ht(
-    Ca({...n,tls:t},l),i),f=await(0,Ol.text)(d);if(d.statusCode!==202)throw new Error(f.trim())}async function ap(r,e,t){let n=performance.now()+4e4;for(;performance.
+    Ca({...n,tls:t},l),i),f=await(0,Ol.text)(d);if(d.statusCode!==202)throw new Error(f.trim())}async function lp(r,e,t){let n=performance.now()+4e4;for(;performance.
     now()<n;){await(0,gt.setTimeout)(250,void 0,{signal:t});let s=(await Il(r))?.switchovers?.find(i=>i.id===e);if(s)return s}throw new _(`the agent at ${w(r)} repo\
-    rted no result within ${4e4/1e3} s. It may have been restarted`)}async function Ll(r,e,t,n){let s=[],i={waiting:t.waiting,checked:l=>{s.push(l),t.checked(l)}},o=Date.now()+r.readyTimeoutSeconds*1e3,a=await lp(r,i,n);return a!==
-    void 0&&await cp(r,[...e,...gp(r)],i,n),a!==void 0&&r.services.length>0&&s.every(({verdict:l})=>l==="healthy")&&i.checked(await St("services",()=>Ka(r,o,n))),r.
-    drill!==void 0&&i.checked(await dp(r,r.drill,s,t,n)),(a&&M(a)[0])??null}async function lp(r,e,t){let n=Date.now(),s,i=async o=>{let a=n+r.readyTimeoutSeconds*1e3,
-    l=await vl(r,e.waiting,o,a);return l!==void 0?l:(s=await Tl(r,e.waiting,o,n),`${yp(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)};return e.checked(await St("\
-    readiness",()=>La(r,t,i))),s}async function cp(r,e,t,n){let s=new yt(r),i=new Ge,o,a=AbortSignal.any([n,AbortSignal.timeout(wt)]),l={settings:r,client:s,keys:i,
-    survey:()=>(o??=Pl(r,a),o)};for(let f of e)t.checked(await up(f,l,a));let d=await pp(l);d!==void 0&&t.checked(d),s.close()}async function dp(r,e,t,n,s){let i,o=d=>n.
-    waiting(d,"drill"),a=d=>{i=d},l=await St("drill",()=>Al({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function up(r,e,t){
+    rted no result within ${4e4/1e3} s. It may have been restarted`)}async function Ll(r,e,t,n){let s=[],i={waiting:t.waiting,checked:l=>{s.push(l),t.checked(l)}},o=Date.now()+r.readyTimeoutSeconds*1e3,a=await cp(r,i,n);return a!==
+    void 0&&await dp(r,[...e,...Sp(r)],i,n),a!==void 0&&r.services.length>0&&s.every(({verdict:l})=>l==="healthy")&&i.checked(await St("services",()=>Ka(r,o,n))),r.
+    drill!==void 0&&i.checked(await up(r,r.drill,s,t,n)),(a&&M(a)[0])??null}async function cp(r,e,t){let n=Date.now(),s,i=async o=>{let a=n+r.readyTimeoutSeconds*1e3,
+    l=await vl(r,e.waiting,o,a);return l!==void 0?l:(s=await Tl(r,e.waiting,o,n),`${hp(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)};return e.checked(await St("\
+    readiness",()=>La(r,t,i))),s}async function dp(r,e,t,n){let s=new yt(r),i=new Ge,o,a=AbortSignal.any([n,AbortSignal.timeout(wt)]),l={settings:r,client:s,keys:i,
+    survey:()=>(o??=Pl(r,a),o)};for(let f of e)t.checked(await fp(f,l,a));let d=await yp(l);d!==void 0&&t.checked(d),s.close()}async function up(r,e,t,n,s){let i,o=d=>n.
+    waiting(d,"drill"),a=d=>{i=d},l=await St("drill",()=>Al({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function fp(r,e,t){
     return St(r.name,async()=>{let n=await Z(wt,r.run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new _(`\
-    the checks timed out after ${wt/1e3} s`);return n})}async function St(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),fp);return{name:r,
-    milliseconds:Date.now()-t,...n}}function fp(r){return r instanceof E?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof be?{verdict:"\
-    unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see the server's log for this error"}:{verdict:"unknown",found:R(r)}}async function pp({client:r,
+    the checks timed out after ${wt/1e3} s`);return n})}async function St(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),pp);return{name:r,
+    milliseconds:Date.now()-t,...n}}function pp(r){return r instanceof E?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof be?{verdict:"\
+    unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see the server's log for this error"}:{verdict:"unknown",found:R(r)}}async function yp({client:r,
     keys:e,settings:t}){let n=e.toDelete;if(n.length===0)return;let s=await St("clean-up",async()=>{let i=o=>o.ask("DEL",...n);try{return await i(r).catch(()=>rs(new yt(
-    t),i)),"deleted"}catch(o){throw new _(`test keys may remain (${R(o)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}function yp(r){
+    t),i)),"deleted"}catch(o){throw new _(`test keys may remain (${R(o)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}function hp(r){
     let e=M(r),t=r.servers.find(({address:n})=>n===e[0])?.view?.online.length??0;return`${r.sentinels.length} Sentinels, master ${e.join(" or ")}, ${t} replicas lin\
-    ked`}var hp=[{name:"sentinels",run:Qa},{name:"sentinel-mesh",run:Xa},{name:"quorum",run:Ja},{name:"servers",run:Za},{name:"replication",run:el},{name:"read-only",
-    run:tl},{name:"no-password",run:Ha},{name:"wrong-password",run:Wa},{name:"write-safety",run:nl}],mp=[{name:"relay-addresses",run:xa},{name:"held-replies",run:Ta},
-    {name:"no-bypass",run:Pa}];function gp({tls:r,holdsReplies:e,agentPort:t,memberAgents:n,compareKeys:s}){return[...hp,...t?[{name:"failover",run:Aa}]:[],...n?[{name:"\
-    requirements",run:Da}]:[],...e?mp:[],...r?[{name:"certificates",run:Ya}]:[],...s?[{name:"data",run:ma}]:[]]}var Nl={healthy:0,unhealthy:1,unknown:2},Sp={healthy:"\
+    ked`}var mp=[{name:"sentinels",run:Qa},{name:"sentinel-mesh",run:Xa},{name:"quorum",run:Ja},{name:"servers",run:Za},{name:"replication",run:el},{name:"read-only",
+    run:tl},{name:"no-password",run:Ha},{name:"wrong-password",run:Wa},{name:"write-safety",run:nl}],gp=[{name:"relay-addresses",run:xa},{name:"held-replies",run:Ta},
+    {name:"no-bypass",run:Pa}];function Sp({tls:r,holdsReplies:e,agentPort:t,memberAgents:n,compareKeys:s}){return[...mp,...t?[{name:"failover",run:Aa}]:[],...n?[{name:"\
+    requirements",run:Da}]:[],...e?gp:[],...r?[{name:"certificates",run:Ya}]:[],...s?[{name:"data",run:ma}]:[]]}var Nl={healthy:0,unhealthy:1,unknown:2},bp={healthy:"\
     ok",unhealthy:"FAIL",unknown:"?"};function $l(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;
-    return gr(Sp[t],e,t==="unknown"?`unknown: ${o}`:o)}function Bl(r,e="readiness"){return gr("wait",e,r)}function ql(r){let e=t=>r.some(n=>n.verdict===t);return e(
+    return gr(bp[t],e,t==="unknown"?`unknown: ${o}`:o)}function Bl(r,e="readiness"){return gr("wait",e,r)}function ql(r){let e=t=>r.some(n=>n.verdict===t);return e(
     "unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var Ss=Es("verify"),Ul=new Date,bs=[],jl=new AbortController,ks={waiting:(r,e)=>Ss({event:"waiting",message:Bl(r,e)}),checked:r=>{bs.push(r),Ss({event:"check",message:$l(
-    r),check:r})}};function Fl(r){process.once("SIGTERM",()=>jl.abort(new Error("the verification was terminated by SIGTERM"))),bp(r).then(e=>process.exit(e))}async function bp(r){
-    let e=null;try{let s=kp();s&&(e=await Ll(s,r,ks,jl.signal))}catch(s){ks.checked({name:"verification",verdict:"unknown",milliseconds:0,found:R(s)})}let t=ql(bs),
+    r),check:r})}};function Fl(r){process.once("SIGTERM",()=>jl.abort(new Error("the verification was terminated by SIGTERM"))),kp(r).then(e=>process.exit(e))}async function kp(r){
+    let e=null;try{let s=_p();s&&(e=await Ll(s,r,ks,jl.signal))}catch(s){ks.checked({name:"verification",verdict:"unknown",milliseconds:0,found:R(s)})}let t=ql(bs),
     n={report:"redis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:t,exitCode:Nl[t],startedAt:Ul.toISOString(),
-    milliseconds:Date.now()-Ul.getTime(),master:e,checks:bs};return Ss({event:"report",message:`${n.topology}: ${t}`,report:n}),n.exitCode}function kp(){try{return Hs(
-    process.env)}catch(r){if(!(r instanceof Qe))throw r;for(let e of r.problems)ks.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}var Wl="contract",Hl="written by the verification",Vl=[{name:"ping",run:Rp},{name:"get-missing",run:_p},{name:"set-get",run:wp},{name:"del-get",run:Ep}];Fl(Vl);
-    async function _p({client:r,keys:e}){return Ce("GET of a key that was never set",await r.ask("GET",e.name("missing")),null),"GET of a missing key returns null"}
-    async function wp({client:r,keys:e}){let t=e.toWrite(Wl);return Ce("SET",await r.ask("SET",t,Hl),"OK"),Ce("GET of the key just set",await r.ask("GET",t),Hl),Ce(
-    "TTL of a key set without expiry",await r.ask("TTL",t),-1),"SET stores a value without a TTL, and GET returns it"}async function Ep({client:r,keys:e}){let t=e.toWrite(
+    milliseconds:Date.now()-Ul.getTime(),master:e,checks:bs};return Ss({event:"report",message:`${n.topology}: ${t}`,report:n}),n.exitCode}function _p(){try{return Hs(
+    process.env)}catch(r){if(!(r instanceof Qe))throw r;for(let e of r.problems)ks.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}var Wl="contract",Hl="written by the verification",Vl=[{name:"ping",run:xp},{name:"get-missing",run:wp},{name:"set-get",run:Ep},{name:"del-get",run:Rp}];Fl(Vl);
+    async function wp({client:r,keys:e}){return Ce("GET of a key that was never set",await r.ask("GET",e.name("missing")),null),"GET of a missing key returns null"}
+    async function Ep({client:r,keys:e}){let t=e.toWrite(Wl);return Ce("SET",await r.ask("SET",t,Hl),"OK"),Ce("GET of the key just set",await r.ask("GET",t),Hl),Ce(
+    "TTL of a key set without expiry",await r.ask("TTL",t),-1),"SET stores a value without a TTL, and GET returns it"}async function Rp({client:r,keys:e}){let t=e.toWrite(
     Wl);return Ce("DEL of the test key",await r.ask("DEL",t),1),Ce("GET of the key just deleted",await r.ask("GET",t),null),"DEL removes the key, and GET returns nu\
-    ll"}async function Rp({client:r}){let e=Date.now();await r.ask("PING");let t=Date.now(),n=await r.ask("PING");return Ce("PING",n,"PONG"),`PONG in ${Date.now()-t}\
+    ll"}async function xp({client:r}){let e=Date.now();await r.ask("PING");let t=Date.now(),n=await r.ask("PING");return Ce("PING",n,"PONG"),`PONG in ${Date.now()-t}\
      ms (found and connected in ${t-e} ms)`}function Ce(r,e,t){if(e!==t)throw new E(`${r} returned ${JSON.stringify(e)}`,JSON.stringify(t),"check for a renamed comm\
     and, or for another client that writes the same keys")}0&&(module.exports={BASIC_CHECKS});
     // This file contains the following third-party packages.

@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-23ffbaf2
-      ConfigMap/secure-agent-843f07d7
-      ConfigMap/secure-agent-ebc156b8
+      ConfigMap/secure-agent-91f95c00
+      ConfigMap/secure-agent-b3f9dfd4
+      ConfigMap/secure-agent-445617bb
       ConfigMap/secure-config-e3113586
-      ConfigMap/secure-gateway-a8b7397e
+      ConfigMap/secure-gateway-afde1911
       ConfigMap/secure-internal-auth-b2f090bc
-      ConfigMap/secure-verify-37513c7f
-      ConfigMap/secure-verify-b98cce0a
+      ConfigMap/secure-verify-634557ee
+      ConfigMap/secure-verify-3d361263
       Job.batch/secure-internal-auth-2b5530a2
-      Job.batch/secure-verify-75fbbd62
+      Job.batch/secure-verify-3953d20f
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1268,13 +1268,13 @@ spec:
               - configMap:
                   name: secure-config-e3113586
               - configMap:
-                  name: secure-agent-23ffbaf2
+                  name: secure-agent-91f95c00
               - configMap:
-                  name: secure-agent-843f07d7
+                  name: secure-agent-b3f9dfd4
               - configMap:
-                  name: secure-agent-ebc156b8
+                  name: secure-agent-445617bb
               - configMap:
-                  name: secure-gateway-a8b7397e
+                  name: secure-gateway-afde1911
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1601,7 +1601,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-75fbbd62
+  name: secure-verify-3953d20f
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1614,7 +1614,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-0aa266a4
+        cdk8s-redis-sentinel/verifies: secure-98fef439
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
@@ -1708,9 +1708,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-37513c7f
+                  name: secure-verify-634557ee
               - configMap:
-                  name: secure-verify-b98cce0a
+                  name: secure-verify-3d361263
         - name: password
           secret:
             defaultMode: 288

@@ -690,9 +690,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-23ffbaf2
-      ConfigMap/shard-a-agent-843f07d7
-      ConfigMap/shard-a-agent-ebc156b8
+      ConfigMap/shard-a-agent-91f95c00
+      ConfigMap/shard-a-agent-b3f9dfd4
+      ConfigMap/shard-a-agent-445617bb
       ConfigMap/shard-a-config-fa904e8a
       ConfigMap/shard-a-internal-auth-b2f090bc
       Job.batch/shard-a-internal-auth-90e819d1
@@ -1090,11 +1090,11 @@ spec:
               - configMap:
                   name: shard-a-config-fa904e8a
               - configMap:
-                  name: shard-a-agent-23ffbaf2
+                  name: shard-a-agent-91f95c00
               - configMap:
-                  name: shard-a-agent-843f07d7
+                  name: shard-a-agent-b3f9dfd4
               - configMap:
-                  name: shard-a-agent-ebc156b8
+                  name: shard-a-agent-445617bb
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -2003,9 +2003,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-23ffbaf2
-      ConfigMap/shard-b-agent-843f07d7
-      ConfigMap/shard-b-agent-ebc156b8
+      ConfigMap/shard-b-agent-91f95c00
+      ConfigMap/shard-b-agent-b3f9dfd4
+      ConfigMap/shard-b-agent-445617bb
       ConfigMap/shard-b-config-fa904e8a
       ConfigMap/shard-b-internal-auth-b2f090bc
       Job.batch/shard-b-internal-auth-0faf8061
@@ -2403,11 +2403,11 @@ spec:
               - configMap:
                   name: shard-b-config-fa904e8a
               - configMap:
-                  name: shard-b-agent-23ffbaf2
+                  name: shard-b-agent-91f95c00
               - configMap:
-                  name: shard-b-agent-843f07d7
+                  name: shard-b-agent-b3f9dfd4
               - configMap:
-                  name: shard-b-agent-ebc156b8
+                  name: shard-b-agent-445617bb
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -3316,9 +3316,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-23ffbaf2
-      ConfigMap/shard-c-agent-843f07d7
-      ConfigMap/shard-c-agent-ebc156b8
+      ConfigMap/shard-c-agent-91f95c00
+      ConfigMap/shard-c-agent-b3f9dfd4
+      ConfigMap/shard-c-agent-445617bb
       ConfigMap/shard-c-config-fa904e8a
       ConfigMap/shard-c-internal-auth-b2f090bc
       Job.batch/shard-c-internal-auth-d9686d1e
@@ -3716,11 +3716,11 @@ spec:
               - configMap:
                   name: shard-c-config-fa904e8a
               - configMap:
-                  name: shard-c-agent-23ffbaf2
+                  name: shard-c-agent-91f95c00
               - configMap:
-                  name: shard-c-agent-843f07d7
+                  name: shard-c-agent-b3f9dfd4
               - configMap:
-                  name: shard-c-agent-ebc156b8
+                  name: shard-c-agent-445617bb
         - name: internal-auth
           secret:
             defaultMode: 288

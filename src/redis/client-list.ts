@@ -27,9 +27,12 @@ export function isRelayed({ field }: ListedClient): boolean {
   return field('flags').includes('U');
 }
 
-/** Returns the IP address in a client's address, such as `[::1]:5000`, or `relay` for the path of the Unix socket. */
+/** The host of the clients on the server's Unix socket. */
+export const RELAY_HOST = 'relay';
+
+/** Returns the IP address in a client's address, such as `[::1]:5000`, or `RELAY_HOST`. */
 export function hostOf(address: string): string {
-  return address.startsWith('/') ? 'relay' : address.replace(/:\d+$|[[\]]/g, '');
+  return address.startsWith('/') ? RELAY_HOST : address.replace(/:\d+$|[[\]]/g, '');
 }
 
 /** Describes the replies that a client has not read yet. */

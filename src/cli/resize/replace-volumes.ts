@@ -1,5 +1,5 @@
 // Gives pods new, empty volumes. A volume that may hold data is deleted only while the topology is healthy, so every
-// other server, including the previous one that was replaced, then has a full copy.
+// other server, including the previous one that was replaced, is then in sync.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PersistentVolumeClaimStatus } from 'kubernetes-types/core/v1.js';

@@ -8,7 +8,7 @@ const SENT_COMMANDS = namesIn(
 );
 
 /**
- * The commands that a server writes to its AOF and its replicas in place of others, such as `PEXPIREAT` for `EXPIRE`. It
+ * The commands that a server writes to its AOF and its replicas instead of others, such as `PEXPIREAT` for `EXPIRE`. It
  * uses their original names, so neither a replica nor a restarted server could run them after a renaming.
  */
 const PROPAGATED_COMMANDS = namesIn(

@@ -41,7 +41,7 @@ export function feederOptions(read: EnvironmentReader): FeederOptions {
 }
 
 /**
- * Reads the current credentials of one side. The pod's own topology is the side `TOPOLOGY`, where it logs in as `mover`.
+ * Reads the current credentials of one side. The pod's own topology is the side `TOPOLOGY`, and its user is `mover`.
  * @param file the name, without `prefix`, of the environment variable that holds the password file's path
  */
 export function loginOf(

@@ -17,7 +17,7 @@ const errorOf = (code: string) => ({ message: expect.stringMatching(`^${code} `)
 
 describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
   it('refuses reads and writes without a replica, executes none of the writes, and closes no client', async () => {
-    const { master, replica, connection, client, reasons } = await relayedMaster(program, { timeoutMs: 1000 });
+    const { master, replica, connection, client, reasons, metric } = await relayedMaster(program, { timeoutMs: 1000 });
     await master.ask('CONFIG', 'SET', 'min-replicas-to-write', '1');
     await replica.end();
     await until(async () => expect(await master.ask('INFO', 'replication')).toContain('connected_slaves:0'));
@@ -32,6 +32,7 @@ describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
       const transaction = await Promise.all([['MULTI'], ['INCR', 'key'], ['EXEC']].map((step) => one.send(step)));
       expect(transaction).toMatchObject([{ reply: 'OK' }, errorOf('NOREPLICAS'), errorOf('EXECABORT')]);
     }
+    expect(metric('relay_unconfirmed_seconds')).toBeGreaterThan(1);
     await replica.start();
     await until(async () => expect(await connection.send(['INCR', 'key'])).toMatchObject({ reply: 1 }));
     expect(reasons()).toEqual([]);

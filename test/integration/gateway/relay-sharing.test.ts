@@ -29,9 +29,11 @@ const LOGINS = [
 ];
 
 /** Returns a random command. Each client has its own keys, so the order of the clients changes no reply. */
-function randomCommand(random: Random, client: number): string[] {
+function randomCommand(random: Random, client: number, isLoggedIn: boolean): string[] {
   const key = (type: string) => `${client}:${type}`;
-  const value = `${client}\r\n$1\r\n${'x'.repeat(random.chance(0.03) ? random.pick([3000, 9000, 70_000]) : 3)}`;
+  // Before a login, a server answers a large value with a reset, which can overtake its earlier replies.
+  const size = isLoggedIn && random.chance(0.03) ? random.pick([3000, 9000, 70_000]) : 3;
+  const value = `${client}\r\n$1\r\n${'x'.repeat(size)}`;
   if (random.chance(0.01)) return random.pick(LOGINS);
   if (random.chance(0.02)) return random.pick([['MULTI'], ['EXEC'], ['EXEC'], ['DISCARD'], ['DISCARD', 'extra']]);
   return random.pick([
@@ -72,22 +74,42 @@ describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
     const runClient = async (client: number) => {
       const random = new Random(seed, `client-${client}`);
       const pair = [new RawClient(ports.master), new RawClient(bare.port)];
+      let isLoggedIn = false;
       // Busy machines need more steps until clients share connections.
       for (let step = 0; step < 100 || (metric(SHARED) < 1000 && step < 2000); step++) {
         const count = random.chance(0.02) ? 5 : 1;
-        const commands = Array.from({ length: count }, () => randomCommand(random, client));
+        const commands = Array.from({ length: count }, () => randomCommand(random, client, isLoggedIn));
         if (step === 1) commands[0] = LOGINS[client % 6] as string[];
+        // The relay closes a client that never logs in, and Redis can omit its reply to a wrong password in a pipeline.
+        if (step === 20 && !isLoggedIn) commands[0] = LOGINS[0] as string[];
+        if (count > 1 && commands.flat().includes('wrong')) continue;
         const inline = commands.flat().every((word) => /^[\w:.]+$/.test(word)) && random.chance(0.05);
         const bytes = commands.map((command) => (inline ? `${command.join(' ')}\r\n` : encode(command))).join('');
         const fragments = fragmentsOf(random, bytes);
         const replies = await Promise.all(pair.map((one) => one.exchange(fragments, count)));
         const [relayed, direct] = replies.map(withoutClientId);
         expect(relayed, `client ${client}, step ${step}: ${bytes.slice(0, 200)}`).toBe(direct);
-        if (pair[1]?.socket.closed) return;
+        isLoggedIn ||= !direct?.startsWith('-');
       }
     };
     await Promise.all(Array.from({ length: 80 }, (_, client) => runClient(client)));
     expect(metric(SHARED)).toBeGreaterThanOrEqual(1000);
+  });
+
+  it.for([
+    ['AUTH', 'wrong'],
+    ['auth', 'default', 'wrong'],
+    ['HELLO', '2', 'auth', 'default', 'wrong'],
+  ])('holds a write even if the server omits its reply to %s %s', async (login) => {
+    const { ports, replica, isHeld } = await relayedMaster(program);
+    const client = new RawClient(ports.master);
+    await client.exchange([encode(['AUTH', 'secret']) + encode(['DBSIZE'])], 2);
+    // With three replies missing, the reply to SET is in the place of the reply to MULTI.
+    const pipeline = [['ECHO', 'first'], login, login, login, ['MULTI'], ['ECHO', 'last'], ['EXEC']];
+    let received = await client.exchange([pipeline.map(encode).join('')], 4);
+    while (!received.includes('last')) received += await client.exchange([]);
+    await stall(replica);
+    expect(await isHeld(client.ask('SET', 'key', '1'))).toBe(true);
   });
 });
 
@@ -180,9 +202,14 @@ describe('a shared connection', () => {
 
   it('keeps clients whose password has been replaced, and tries that password only a few times', async () => {
     const { master, unexpected, sharedIds } = await busyRelay(['AUTH', 'writer', 'first']);
+    let lookups = '';
+    await until(async () => {
+      [, lookups = ''] =
+        /^id=(\d+).* name=relay-shared .*cmd=get /m.exec(`${await master.ask('CLIENT', 'LIST')}`) ?? [];
+      expect(lookups).not.toBe('');
+    });
     await master.ask('ACL', 'SETUSER', 'writer', 'resetpass', '>new');
-    const lookups = /^id=(\d+).* name=relay-shared .*cmd=get /m.exec(String(await master.ask('CLIENT', 'LIST')));
-    await master.ask('CLIENT', 'KILL', 'ID', lookups?.[1] as string);
+    await master.ask('CLIENT', 'KILL', 'ID', lookups);
     await until(async () => expect(await sharedIds()).toEqual([]));
     const log = ((await master.ask('ACL', 'LOG')) as unknown[][]).flat();
     expect([log[1], log[7], unexpected]).toEqual([1, 'aUTH', []]);

@@ -137,6 +137,7 @@ function gatewayAlerts({ monitored, series, durations }: AlertContext): AlertPro
   const rate = (name: string, labels?: Record<string, string>) =>
     `max ${BY_POD} (rate(${series.other(`redis_sentinel_gateway_relay_${name}`, labels)}[${promDuration(forSeconds)}])) > 0`;
   const closes = (reason: CloseReason) => rate('closed_connections_total', { reason });
+  const waits = `max ${BY_POD} (${series.other('redis_sentinel_gateway_relay_unconfirmed_seconds')}) > 1`;
   const isMaster = `max ${BY_POD} (${series.agent('server_role', { role: 'master' })}) == 1`;
   return [
     {
@@ -153,12 +154,12 @@ function gatewayAlerts({ monitored, series, durations }: AlertContext): AlertPro
     {
       name: 'RelayCannotConfirm',
       severity: 'critical',
-      expr: `(${closes('unconfirmed')} or ${closes('server-unavailable')}) and ${isMaster} unless ${rate('confirmation_seconds_count')}`,
+      expr: `(${waits} or ${closes('unconfirmed')} or ${closes('server-unavailable')}) and ${isMaster} unless ${rate('confirmation_seconds_count')}`,
       forSeconds,
       isPerPod: true,
       summary: 'is a master whose relay gets no confirmation from the replicas',
       description:
-        "The master's relay closes every connection, because it gets no confirmation from the replicas. Each reply needs that confirmation, so all reads and writes on the master fail.",
+        "The master's relay gets no confirmation from the replicas. Each reply needs that confirmation, so all reads and writes on the master wait or fail.",
     },
   ];
 }

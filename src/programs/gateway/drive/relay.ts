@@ -116,6 +116,12 @@ export class Relay {
     this.peers = new PeerWatch(host);
   }
 
+  /** How long the oldest reply or new client has waited, or 0. */
+  get waitedMs(): number {
+    const [oldest] = this.batches;
+    return oldest ? this.host.now() - oldest.since : 0;
+  }
+
   /** Connects to the server if necessary. Call it before a new client does, because clients can use up `maxclients`. */
   prepare(): void {
     if (this.link?.isClosed !== false) this.collect();
@@ -436,10 +442,8 @@ export class Relay {
         this.awaitsReply = false;
         this.collect();
       }
-      const [oldest] = this.batches;
-      if (!oldest) return;
-      const waitedMs = this.host.now() - oldest.since;
-      const { tenure } = this;
+      if (this.batches.length === 0) return;
+      const { tenure, waitedMs } = this;
       if (tenure?.role === 'master') this.watchMaster(tenure, waitedMs);
       else if (waitedMs >= MAX_STALL_MS) this.fail('server-unavailable', `the server stalled for ${MAX_STALL_MS} ms`);
       this.watch();

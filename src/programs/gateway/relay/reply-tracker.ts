@@ -70,7 +70,9 @@ export class ReplyTracker {
   /** Records a request that is being sent. */
   expect(kind: CommandKind, args?: readonly string[], edit?: ReplyEditor): void {
     const { runs } = this;
-    if (kind === 'opaque' || kind === 'feed' || runs.length >= MAX_RUNS) this.isTracking = false;
+    // Redis omits its reply to a wrong password if it has not sent all earlier replies yet.
+    const mayLackReply = args?.some((arg) => /^auth$/i.test(arg)) && !this.isIdle;
+    if (kind === 'opaque' || kind === 'feed' || mayLackReply || runs.length >= MAX_RUNS) this.isTracking = false;
     if (!this.isTracking) return;
     const last = runs[runs.length - 1];
     if (last && isOrdinary(kind) && isOrdinary(last.kind)) {

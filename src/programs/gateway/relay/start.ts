@@ -93,6 +93,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     metrics: () => [
       gauge('relay_connections', 'Open client connections.', sessions.size),
       gauge('relay_held_bytes', 'Bytes of buffered requests and replies.', budget.used),
+      gauge('relay_unconfirmed_seconds', 'Time since the oldest unconfirmed reply arrived.', relay.waitedMs / 1000),
       counter(
         'relay_shared_commands_total',
         'Commands that were sent on a server connection that several clients share.',

@@ -20,6 +20,7 @@ const HEALTHY = {
   confirmed: RISING,
   unconfirmed: STEADY,
   unavailable: STEADY,
+  waited: '0 0 0 0 0 0 0',
 };
 
 const SERIES: Record<keyof typeof HEALTHY, string> = {
@@ -27,6 +28,7 @@ const SERIES: Record<keyof typeof HEALTHY, string> = {
   agent: 'up{endpoint="agent"',
   master: 'redis_sentinel_agent_server_role{role="master"',
   confirmed: 'redis_sentinel_gateway_relay_confirmation_seconds_count{endpoint="gateway"',
+  waited: 'redis_sentinel_gateway_relay_unconfirmed_seconds{endpoint="gateway"',
   unconfirmed: 'redis_sentinel_gateway_relay_closed_connections_total{reason="unconfirmed"',
   unavailable: 'redis_sentinel_gateway_relay_closed_connections_total{reason="server-unavailable"',
 };
@@ -39,6 +41,8 @@ const CASES: readonly (readonly [string, Partial<typeof HEALTHY>, string?])[] = 
   ['a pod that is down', { gateway: '1 0 0 0 0 0 0', agent: '1 0 0 0 0 0 0' }],
   ['replicas that do not confirm', { confirmed: STEADY, unconfirmed: RISING }, 'RelayCannotConfirm'],
   ['a relay that cannot log in', { confirmed: STEADY, unavailable: RISING }, 'RelayCannotConfirm'],
+  ['replies that keep waiting', { confirmed: STEADY, waited: '0 50 110 170 230 290 350' }, 'RelayCannotConfirm'],
+  ['slow confirmations', { waited: '2 2 2 2 2 2 2' }],
   ['an idle master', { confirmed: STEADY }],
   ['one failure on an idle master', { confirmed: STEADY, unconfirmed: '1 1 1 1 2 2 2' }],
   ['failures between confirmations', { unconfirmed: RISING }],
