@@ -174,7 +174,7 @@ describe('the result of an order', () => {
     [
       'is "refused" if the password is rejected',
       async (server: EngineServer) => {
-        await server.redis('CONFIG', 'SET', 'requirepass', 'another');
+        await server.redis('ACL', 'SETUSER', 'agent', 'resetpass', '>another');
         return server.host;
       },
       'refused',

@@ -13,7 +13,7 @@ import { USERS } from '../topology/support/users.js';
 import { onVolume } from '../topology/support/volume.js';
 
 export function serverOf({ endpoints }: Rehearsal, pod: string): Endpoint {
-  return discoveryOf(endpoints, 5000).server(endpoints.addressOf(pod), endpoints.redisPort);
+  return discoveryOf(endpoints, 5000).server(endpoints.addressOf(pod), endpoints.serverPort);
 }
 
 /** Returns an installed engine that is at least as new as the fixture's. Skips the running test if there is none. */

@@ -38,7 +38,7 @@ export class WorkloadMonitor {
   rejected = new RejectedCommands();
   /** The ID of the server process at the last tick. */
   private run?: string;
-  /** The permissions of each user in the first reading. The server rewrites rules, so they differ from the template. */
+  /** The permissions of each user in the first reading of a process. The server rewrites the template's rules, and may reorder them. */
   private readonly firstPermissions = new Map<string, string>();
   private readonly readings = new Periodic(READING_INTERVAL_MS);
   private refreshing?: Promise<unknown>;
@@ -59,6 +59,7 @@ export class WorkloadMonitor {
     if (this.run !== run) {
       this.readings.makeDue();
       this.rejected = new RejectedCommands();
+      this.firstPermissions.clear();
     }
     this.run = run;
     if (this.readings.startIfDue(now)) void this.read();

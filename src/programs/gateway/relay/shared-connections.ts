@@ -17,8 +17,6 @@ const MAX_REPLY_BYTES = 64 * 1024;
 const MAX_UNANSWERED_BYTES = 15 * 1024;
 const MAX_CONNECTIONS = 32;
 const MAX_CONNECTIONS_PER_GROUP = 8;
-/** Clients share a connection once they have taken turns this often within one tick. */
-const MIN_DEMAND = 64;
 const MINUS = 0x2d;
 
 /** A session that has one command on a shared connection. */
@@ -41,9 +39,11 @@ export class SharedConnections {
   private readonly groups = { lookup: new Map<string, Group>(), update: new Map<string, Group>() };
   private count = 0;
 
+  /** @param minDemand how often clients must take turns within one tick before they share a connection */
   constructor(
     private readonly path: string,
     private readonly budget: BufferBudget,
+    private readonly minDemand = 64,
   ) {}
 
   /** Sends a request if a suitable connection is ready. `denied` means that the server no longer accepts the setup. */
@@ -59,7 +59,7 @@ export class SharedConnections {
       return 'sent';
     }
     if (group.isDenied) return 'denied';
-    if (group.lastSharer !== sharer && ++group.demand >= MIN_DEMAND) this.open(group, setup);
+    if (group.lastSharer !== sharer && ++group.demand >= this.minDemand) this.open(group, setup);
     group.lastSharer = sharer;
     return 'busy';
   }

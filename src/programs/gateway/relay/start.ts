@@ -22,6 +22,8 @@ export interface RelaySettings extends ListenerOptions {
   readonly accessFile: string;
   /** The bytes that the buffered requests and replies of all clients may use. */
   readonly bufferBytes: number;
+  /** The `minDemand` of `SharedConnections`. */
+  readonly sharingDemand?: number;
 }
 
 export interface RunningRelay {
@@ -50,7 +52,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   });
   const sessions = new Set<Session>();
   const budget = new BufferBudget(settings.bufferBytes);
-  const shared = new SharedConnections(path, budget);
+  const shared = new SharedConnections(path, budget, settings.sharingDemand);
   let needsLogin: Promise<boolean> | undefined;
   const services: SessionServices = {
     relay,

@@ -51,8 +51,8 @@ pod:
 # - replica.resources.limits.ephemeral-storage: not needed: the pods write only to their volumes
 # - replica.podAntiAffinityPreset: unchanged from the chart's default, so not converted; the topology's
 #   default applies
-# - replica.disableCommands (CONFIG): CONFIG cannot be renamed or disabled, because the agent or the
-#   verification Job uses it
+# - replica.disableCommands (CONFIG): CONFIG cannot be renamed or disabled, because the topology itself uses
+#   it
 # - fullnameOverride: the topology is named after its file; if it shares a namespace with the old Redis,
 #   choose a different name so that the Services do not collide
 # - commonConfiguration (databases): A topology has the standard 16 databases. With more, servers with default
