@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 
-/** The commit whose dist/ the upgrade tests start from until there is a release tag. */
-const BASELINE = 'cbd060ea933b2ca519a56b3d529d823d44c631f5';
+/** The commit whose dist/ the rolling upgrades start from until there is a release tag. It has today's protocol version. */
+const BASELINE = '6b5fc6f37ce5996aead172ce161362cc6789a253';
 
 const ROOT = join(import.meta.dirname, '../..');
 
