@@ -8,8 +8,8 @@
 //   --clients, --bytes and --requests set the load of the part `throughput`.
 //   --workloads selects the workloads of the part `ordinary`, which has 3 trials by default.
 //               The workload `full-filter` needs the path of redisbloom.so in the variable REDIS_BLOOM.
-//   Exits with 1 if a trial of this checkout's profiles failed, if durable lost a write, or if async or cache was worse
-//   than plain Sentinel in a workload.
+//   Exits with 1 if a trial of this checkout's profiles failed, if durable lost a write, or if durable, async or cache was
+//   worse than plain Sentinel in a workload.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { filled } from '../../test/e2e/faults/report.js';

@@ -39,7 +39,7 @@ requirepass $REDISCLI_AUTH
 masterauth $REDISCLI_AUTH
 EOF
   [ "$master" = "$POD_IP" ] || echo "replicaof $master 6379" >>"$RUN_DIR/redis.conf"
-  exec redis-server "$RUN_DIR/redis.conf"
+  exec "$ENGINE-server" "$RUN_DIR/redis.conf"
 }
 
 set_poll_periods() {
@@ -58,7 +58,7 @@ sentinel auth-pass mymaster $REDISCLI_AUTH
 $SENTINEL_SETTINGS
 EOF
   wait_for set_poll_periods &
-  exec redis-server "$RUN_DIR/sentinel.conf" --sentinel
+  exec "$ENGINE-server" "$RUN_DIR/sentinel.conf" --sentinel
 }
 
 # Pauses writes, lets the replicas catch up, and requests a failover. Without the pause, a restart would lose writes.

@@ -4,7 +4,16 @@ import { containersOf, type KubeObject, type Workload } from '../../src/cli/shar
 
 const SCRIPT = ['/bin/sh', join(import.meta.dirname, 'plain.sh')];
 /** The agent's variables that the script reads too. */
-const VARIABLES = ['NAMESPACE', 'SERVERS', 'QUORUM', 'SENTINEL_DEBUG', 'PASSWORD_FILE', 'DATA_DIR', 'RUN_DIR'];
+const VARIABLES = [
+  'ENGINE',
+  'NAMESPACE',
+  'SERVERS',
+  'QUORUM',
+  'SENTINEL_DEBUG',
+  'PASSWORD_FILE',
+  'DATA_DIR',
+  'RUN_DIR',
+];
 /** The directives for persistence, replication, memory and timeouts, which both sides of the comparison share. */
 const SHARED_DIRECTIVES = {
   'redis.conf':

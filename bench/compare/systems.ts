@@ -28,13 +28,21 @@ export function systemsOf(profiles: readonly string[], keys: object, baseline?: 
       objects: convert(synthesizeWith(checkout, { profile, ...keys })),
     });
   for (const profile of profiles) {
-    // The servers of durable have the settings of strict.
-    const settings = profile === 'durable' ? 'strict' : profile;
     if (baseline) add(`baseline ${profile}`, baseline, profile);
-    else add(`plain ${settings}`, '.', settings, withoutAgent);
+    else add(plainRivalOf(profile), '.', settingsOf(profile), withoutAgent);
     add(profile, '.', profile);
   }
   return [...systems.values()];
+}
+
+/** Returns the name of the plain Sentinel that has the settings of a profile. */
+export function plainRivalOf(profile: string): string {
+  return `plain ${settingsOf(profile)}`;
+}
+
+/** The servers of durable have the settings of strict. */
+function settingsOf(profile: string): string {
+  return profile === 'durable' ? 'strict' : profile;
 }
 
 /** Waits until a system is healthy, and returns its master. It polls slowly, to spare the CPU for the other systems. */

@@ -1,18 +1,18 @@
-// TMPDIR=/dev/shm node bench/run.mjs bench/durable [PART...] [--baseline FOLDER] [--targets bare,durable] [--engine redis]
+// TMPDIR=/dev/shm node bench/run.mjs bench/durable [PART...] [--baseline FOLDER] [--targets plain,durable] [--engine redis]
 //                                                  [--rounds 3] [--seconds 2]
 //   Measures the targets in turns, and prints the medians of the rounds. Each round's figures go to stderr.
 //   PART        `fsyncs` or `round-trips` counts the steps that a command waits for. `5/1` measures latency and throughput
 //               with 5 ms per fsync and a round trip of 1 ms between the pods. With `0/0`, the CPU is the limit.
-//   --targets   Profiles, and `bare` for one server with `appendfsync always`.
+//   --targets   Profiles, `plain` for plain Sentinel, `waitaof` for plain Sentinel with `appendfsync always` and clients that
+//               send `WAIT` and `WAITAOF`, and `bare` for one server with `appendfsync always`.
 //   --baseline  Adds `durable` from another checkout, and the median ratio of the two within a round. Both checkouts must be
 //               built. If the machine's speed varies, use many short rounds: `0/0 --rounds 60 --seconds 0.2`.
 //   It needs root and `sh tools/prerequisites.sh machines`. With TMPDIR in memory, an fsync takes only the injected time.
 import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
-import type { Endpoint } from '../../src/redis/endpoint.js';
 import { markdownTable, median } from '../../test/e2e/cluster/support/figures.js';
 import { shuffled } from '../../test/e2e/cluster/support/random.js';
-import { runLoad } from './load.js';
+import { type Destination, runLoad } from './load.js';
 import { type Delays, startBareServer, startTopology, type Target } from './targets.js';
 
 /** To count steps, each is made so slow that nothing else matters. */
@@ -25,14 +25,14 @@ type Figures = Readonly<Record<string, number>>;
 
 interface Part extends Delays {
   readonly title: string;
-  measure(endpoint: Endpoint, seconds: number): Promise<Figures>;
+  measure(endpoint: Destination, seconds: number): Promise<Figures>;
 }
 
 export async function main(args: readonly string[]): Promise<number> {
   const option = (value: string) => ({ type: 'string', default: value }) as const;
   const options = {
     baseline: option(''),
-    targets: option('bare,durable'),
+    targets: option('plain,waitaof,durable'),
     engine: option('redis'),
     rounds: option('3'),
     seconds: option('2'),
@@ -90,7 +90,7 @@ async function runPart(part: Part, targets: ReadonlyMap<string, Target>, rounds:
   );
 }
 
-async function countSteps(endpoint: Endpoint, seconds: number): Promise<Figures> {
+async function countSteps(endpoint: Destination, seconds: number): Promise<Figures> {
   const steps = async (clients: number, writes: number, duration: number) =>
     (await runLoad(endpoint, { clients, writes, pauseMs: 4 * STEP_MS }, duration)).medianMs / STEP_MS;
   const quiet = {
@@ -102,7 +102,7 @@ async function countSteps(endpoint: Endpoint, seconds: number): Promise<Figures>
   return { ...quiet, 'SET among 20 writers': write, 'GET among 20 writers': read };
 }
 
-async function measureSpeed(endpoint: Endpoint, seconds: number): Promise<Figures> {
+async function measureSpeed(endpoint: Destination, seconds: number): Promise<Figures> {
   const writers = await runLoad(endpoint, { clients: 50, writes: 1 }, seconds);
   const mixed = await runLoad(endpoint, { clients: 50, writes: 0.1 }, seconds);
   return {
@@ -111,6 +111,8 @@ async function measureSpeed(endpoint: Endpoint, seconds: number): Promise<Figure
     'p99 ms': writers.p99Ms,
     '10% writes, per second': mixed.perSecond,
     '50 readers, per second': (await runLoad(endpoint, { clients: 50, writes: 0 }, seconds / 2)).perSecond,
+    '10% writes with pauses, ms': (await runLoad(endpoint, { clients: 100, writes: 0.1, pauseMs: 40 }, seconds / 2))
+      .medianMs,
     'lone GET, ms': (await runLoad(endpoint, { clients: 1, writes: 0 }, seconds / 4)).medianMs,
     'lone SET, ms': (await runLoad(endpoint, { clients: 1, writes: 1 }, seconds / 4)).medianMs,
   };

@@ -6,11 +6,12 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { REDIS_PORT } from '../../src/contract/ports.js';
-import type { Endpoint } from '../../src/redis/endpoint.js';
 import { synthesizeWith } from '../../test/support/checkout.js';
 import { freePort } from '../../test/support/free-port.js';
 import { Machines } from '../../test/support/machines/machines.js';
 import { compile } from '../../test/support/machines/programs.js';
+import { withoutAgent } from '../compare/plain.js';
+import type { Destination } from './load.js';
 
 export interface Delays {
   /** The time that is added to each fsync, in whole milliseconds. */
@@ -21,7 +22,7 @@ export interface Delays {
 
 /** A server or a topology to measure. */
 export interface Target {
-  endpoint(): Promise<Endpoint>;
+  endpoint(): Promise<Destination>;
   delay(delays: Delays): Promise<void>;
   close(): Promise<void>;
 }
@@ -48,9 +49,20 @@ export async function startBareServer(engine: string): Promise<Target> {
   };
 }
 
-/** Starts a rehearsal with the programs of a built checkout. */
-export async function startTopology(checkout: string, profile: string, engine: string): Promise<Target> {
-  const rehearsal = await Rehearsal.create(synthesizeWith(checkout, { profile, engine }));
+/** The targets that run plain Sentinel: the profile whose settings each has, and whether its clients send `WAITAOF`. */
+const PLAIN: Readonly<Record<string, { profile: string; confirmsWrites: boolean }>> = {
+  plain: { profile: 'async', confirmsWrites: false },
+  waitaof: { profile: 'strict', confirmsWrites: true },
+};
+
+/**
+ * Starts a rehearsal with the programs of a built checkout.
+ * @param name a profile, `plain` or `waitaof`
+ */
+export async function startTopology(checkout: string, name: string, engine: string): Promise<Target> {
+  const { profile = name, confirmsWrites } = PLAIN[name] ?? {};
+  const objects = synthesizeWith(checkout, { profile, engine });
+  const rehearsal = await Rehearsal.create(name in PLAIN ? withoutAgent(objects) : objects);
   const machines = new Machines(rehearsal);
   await machines.start({ faultyDisks: false });
   await rehearsal.healthy();
@@ -59,7 +71,7 @@ export async function startTopology(checkout: string, profile: string, engine: s
   const links = rehearsal.servers.map((to) => ({ from: rehearsal.servers.filter((pod) => pod !== to), to }));
   let link: { readonly roundTripMs: number; readonly remove?: () => Promise<void> } = { roundTripMs: 0 };
   return {
-    endpoint: async () => ({ host: addressOf(await rehearsal.healthy()), port, password }),
+    endpoint: async () => ({ host: addressOf(await rehearsal.healthy()), port, password, confirmsWrites }),
     delay: async ({ fsyncMs, roundTripMs }) => {
       for (const pod of rehearsal.servers) machines.configure(pod, { fsyncDelayMs: fsyncMs });
       if (roundTripMs === link.roundTripMs) return;

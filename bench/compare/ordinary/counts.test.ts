@@ -8,11 +8,11 @@ const WORKLOADS = ['rejected-command', 'replica-script', 'large-values', 'blocki
 
 // Pauses depend on the machine's load, so this test checks only the counts.
 it.skipIf(!canEnforceLimits())(
-  'ordinary workloads cause no error, no restart and no change of master in async and cache',
+  'ordinary workloads cause no error, no restart and no change of master in durable and cache',
   { tags: 'slow', timeout: 180_000 },
   async () => {
     const trials: WorkloadTrial[] = [];
-    await runWorkloads({ workloads: WORKLOADS, profiles: ['async', 'cache'], count: 1 }, (one) => trials.push(one));
+    await runWorkloads({ workloads: WORKLOADS, profiles: ['durable', 'cache'], count: 1 }, (one) => trials.push(one));
     const ours = trials.filter(({ system }) => !system.startsWith('plain'));
     expect(ours).toHaveLength(2 * WORKLOADS.length);
     expect(ours.filter((one) => one.error || one.errors.length + one.restarts + one.masterChanges > 0)).toEqual([]);

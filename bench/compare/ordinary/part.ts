@@ -1,6 +1,6 @@
 import { groupBy } from '../../../src/cli/shared/collections.js';
 import { conditionsNow } from '../record.js';
-import { type System, systemsOf } from '../systems.js';
+import { plainRivalOf, type System, systemsOf } from '../systems.js';
 import { JUDGED_PROFILES, type WorkloadTrial } from './table.js';
 import { runWorkload, WorkloadRunner } from './trials.js';
 import { WORKLOADS } from './workloads.js';
@@ -23,13 +23,13 @@ export async function runWorkloads(selection: WorkloadSelection, report: (trial:
     return workloads.includes(name) && !missing;
   });
   // Only the judged profiles need plain Sentinel beside them.
-  const isNeeded = ({ name }: System) =>
-    !name.startsWith('plain') || JUDGED_PROFILES.includes(name.slice('plain '.length));
-  for (const group of groupBy(selected, ([, { keys = {} }]) => JSON.stringify(keys))) {
-    const [[, { keys = {} }]] = group;
+  const rivals = profiles.filter((profile) => JUDGED_PROFILES.includes(profile)).map(plainRivalOf);
+  const isNeeded = ({ name }: System) => !name.startsWith('plain') || rivals.includes(name);
+  for (const group of groupBy(selected, ([, { keys, limitsLinks }]) => JSON.stringify({ keys, limitsLinks }))) {
+    const [[, { keys = {}, limitsLinks }]] = group;
     const runners = systemsOf(profiles, keys, baseline)
       .filter(isNeeded)
-      .map((system) => new WorkloadRunner(system));
+      .map((system) => new WorkloadRunner(system, limitsLinks));
     try {
       for (const [name, workload] of group) {
         for (let done = 0; done < count; done++) {

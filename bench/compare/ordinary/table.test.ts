@@ -28,6 +28,15 @@ it.each<[Partial<WorkloadTrial>, string[]]>([
   expect(differencesIn(trials).flatMap(({ counts, pauses }) => [...counts, ...pauses])).toEqual(expected);
 });
 
+it.each<[Partial<WorkloadTrial>, string[]]>([
+  [{ writePauseMs: 9000, errors: ['NOREPLICAS'] }, []],
+  [{ errors: ['disconnected', 'lost job', 'repeated write'] }, ['`disconnected`', '`lost job`', '`repeated write`']],
+  [{ restarts: 2, masterChanges: 2 }, ['more restarts', 'more changes of master']],
+])('durable with %j differs from plain Sentinel in %j', (changes, expected) => {
+  const differences = differencesIn([trial('plain strict'), trial('durable', changes)]);
+  expect(differences.flatMap(({ counts, pauses }) => [...counts, ...pauses])).toEqual(expected);
+});
+
 it('an accepted difference excuses no other one in the same workload', () => {
   const difference = { workload: 'servers-killed', profile: 'async', counts: ['`NOREPLICAS`'], pauses: [] };
   expect(reasonFor(difference)).toContain('min-replicas-to-write');

@@ -1,5 +1,6 @@
 import { markdownTable } from '../../../test/e2e/cluster/support/figures.js';
 import type { TrialConditions } from '../record.js';
+import { plainRivalOf } from '../systems.js';
 import { conditionsOf, titleOf } from '../tables.js';
 import type { WorkloadFigures } from './trials.js';
 import { WORKLOADS } from './workloads.js';
@@ -10,8 +11,8 @@ export type WorkloadTrial = WorkloadFigures & TrialConditions;
 type Trials = readonly WorkloadTrial[];
 
 /** The profiles that must never be worse than plain Sentinel. */
-export const JUDGED_PROFILES = ['async', 'cache'];
-const SYSTEMS = ['async', 'cache', 'strict', 'durable'].flatMap((name) => [`plain ${name}`, `baseline ${name}`, name]);
+export const JUDGED_PROFILES = ['durable', 'async', 'cache'];
+const SYSTEMS = ['strict', 'durable', 'async', 'cache'].flatMap((name) => [`plain ${name}`, `baseline ${name}`, name]);
 /** How much longer than plain Sentinel's a pause may be. */
 const TOLERATED_PAUSE_MS = 1000;
 
@@ -29,17 +30,20 @@ export function differencesIn(trials: Trials): Difference[] {
   return Object.keys(WORKLOADS).flatMap((workload) =>
     JUDGED_PROFILES.flatMap((profile) => {
       const ours = worstOf(trials, workload, profile);
-      const plain = worstOf(trials, workload, `plain ${profile}`);
+      const plain = worstOf(trials, workload, plainRivalOf(profile));
       if (!ours || !plain) return [];
+      // The durable profile may be slower, and may refuse commands while it has no majority.
+      const mayWait = profile === 'durable';
+      const accepted = [...plain.errors, ...(mayWait ? ['NOREPLICAS'] : [])];
       const counts = [
-        ...ours.errors.filter((kind) => !plain.errors.includes(kind)).map((kind) => `\`${kind}\``),
+        ...ours.errors.filter((kind) => !accepted.includes(kind)).map((kind) => `\`${kind}\``),
         ...(ours.restarts > plain.restarts ? ['more restarts'] : []),
         ...(ours.masterChanges > plain.masterChanges ? ['more changes of master'] : []),
         ...(ours.failed > 0 ? ['a failed trial'] : []),
       ];
       const pauses = (['read', 'write'] as const).flatMap((kind) => {
         const longerMs = ours[`${kind}PauseMs`] - plain[`${kind}PauseMs`];
-        return longerMs > TOLERATED_PAUSE_MS ? `${kind}s pause for ${seconds(longerMs)} s longer` : [];
+        return longerMs > TOLERATED_PAUSE_MS && !mayWait ? `${kind}s pause for ${seconds(longerMs)} s longer` : [];
       });
       return counts.length + pauses.length > 0 ? { workload, profile, counts, pauses } : [];
     }),
@@ -70,7 +74,7 @@ export function workloadTables(trials: Trials): string {
     markdownTable(['Workload', ...systems.map(titleOf)], rows).join('\n'),
     differences.length > 0
       ? ['These results are worse than those of plain Sentinel:\n', ...differences].join('\n')
-      : 'In these trials, `async` and `cache` were never worse than plain Sentinel.',
+      : 'In these trials, `durable`, `async` and `cache` were never worse than plain Sentinel.',
   ].join('\n\n');
 }
 

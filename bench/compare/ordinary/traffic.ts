@@ -1,3 +1,4 @@
+import assert from 'node:assert';
 import { spawn } from 'node:child_process';
 import { once, setMaxListeners } from 'node:events';
 import { Readable } from 'node:stream';
@@ -5,6 +6,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import type { Machines } from '../../../test/support/machines/machines.js';
 import { connect, loginOf } from '../clients/connect.js';
 import { DISCONNECTED, kindOf } from './errors.js';
 
@@ -22,6 +24,7 @@ export class Traffic {
   constructor(
     readonly rehearsal: Rehearsal,
     readonly master: string,
+    private readonly machines?: Machines,
   ) {
     this.replicas = rehearsal.servers.filter((pod) => pod !== master);
     // Each connection listens for the end of the trial.
@@ -83,6 +86,12 @@ export class Traffic {
       server.resize({ millicores });
       this.running.signal.addEventListener('abort', () => server.resize({ millicores: undefined }));
     }
+  }
+
+  /** Limits the rate between the master's pod and the other pods, until the returned function is called. */
+  limitLinks(bytesPerSecond: number): Promise<() => Promise<void>> {
+    assert(this.machines, 'The workload must set limitsLinks.');
+    return this.machines.slowLink(this.machines.network.linksOf(this.master), { bytesPerSecond });
   }
 
   /** Closes all connections, stops all programs, and removes the CPU limits. */

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { KUBELET_BACKOFF_MS } from '../../../src/cli/rehearse/container.js';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { within } from '../../../src/redis/timer.js';
+import { Machines } from '../../../test/support/machines/machines.js';
 import { containersOf } from '../../../test/support/rehearsal-network.js';
 import { loginOf } from '../clients/connect.js';
 import { sum } from '../record.js';
@@ -41,10 +42,14 @@ export interface WorkloadFigures {
 export class WorkloadRunner {
   private readonly probe = new Probe();
   private rehearsal?: Rehearsal;
+  private machines?: Machines;
   /** The server's version, after the first trial. */
   version = '';
 
-  constructor(readonly system: System) {}
+  constructor(
+    readonly system: System,
+    private readonly limitsLinks = false,
+  ) {}
 
   /** Starts the topology if necessary, and waits until it is healthy and empty. */
   async reset(): Promise<Traffic> {
@@ -56,13 +61,14 @@ export class WorkloadRunner {
       };
       this.rehearsal = await Rehearsal.create(this.system.objects, options);
       this.version = this.rehearsal.version;
+      if (this.limitsLinks) this.machines = new Machines(this.rehearsal);
       this.rehearsal.start();
       await untilHealthy(this.rehearsal);
       await sleep(WARM_UP_MS);
     }
     const master = await untilHealthy(this.rehearsal);
     await this.rehearsal.view.redis(master, 'FLUSHALL');
-    return new Traffic(this.rehearsal, master);
+    return new Traffic(this.rehearsal, master, this.machines);
   }
 
   /** Runs one trial, with the result of `reset()`. */
@@ -106,14 +112,16 @@ export class WorkloadRunner {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.probe.close(), this.rehearsal?.close()]);
+    await Promise.all([this.probe.close(), this.machines?.close(), this.rehearsal?.close()]);
   }
 
   private async stop({ error, restarts }: WorkloadFigures, { restartsServers }: Workload): Promise<void> {
     const keep = error !== undefined || (restarts > 0 && !restartsServers);
     if (keep) console.error(`The logs of ${this.system.name} are in ${this.rehearsal?.folder}.`);
+    await this.machines?.close();
     await this.rehearsal?.close({ keep });
     this.rehearsal = undefined;
+    this.machines = undefined;
   }
 }
 

@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
+import { canRunMachines } from '../../../test/support/machines/machines.js';
+import { sum } from '../record.js';
 import type { Traffic } from './traffic.js';
 
 /** The duration of a workload that repeats one step. It exceeds every timeout with which a master is judged. */
@@ -25,9 +27,11 @@ export interface Workload {
   readonly causesRepair?: true;
   /** Whether the workload itself restarts containers. Otherwise, the logs of a trial with a restart are kept. @default false */
   readonly restartsServers?: true;
+  /** Whether the workload calls `limitLinks()`. @default false */
+  readonly limitsLinks?: true;
   /** Whether the result has the number of keys that remain. @default false */
   readonly countsKeys?: true;
-  /** The one way in which `async` or `cache` may be worse than plain Sentinel. Only the protection of data is a reason. */
+  /** The one way in which a profile may be worse than plain Sentinel. Only the protection of data is a reason. */
   readonly acceptedDifference?: { readonly pattern: RegExp; readonly reason: string };
   /** Runs before the measurement, and before the probe connects. */
   prepare?(traffic: Traffic): Promise<unknown>;
@@ -280,7 +284,58 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
       await until(async () => (await rehearsal.view.problems()).length === 0);
     },
   },
+  'replicas-away': {
+    title: 'One replica is drained, and the other is down for 6 s, beside `BRPOP` workers, `INCR` and a subscriber',
+    isHeavy: true,
+    async run(traffic) {
+      const { rehearsal } = traffic;
+      const [drained = '', restarted = ''] = traffic.replicas;
+      await traffic.attempt(traffic.connect().subscribe('news'));
+      await rehearsal.deletePod(drained);
+      await countJobs(traffic, async () => {
+        await sleep(1000);
+        await rehearsal.deletePod(restarted);
+        await sleep(6000);
+        rehearsal.start([restarted, drained]);
+        await until(async () => (await rehearsal.view.problems()).length === 0);
+      });
+    },
+  },
+  'slow-large-write': {
+    title: "One `SET` of 25 MB, while the master's links to the replicas carry 12 MB/s together",
+    isHeavy: true,
+    limitsLinks: true,
+    missing: canRunMachines() ? undefined : "root, and the programs of 'sh tools/prerequisites.sh machines'",
+    async run(traffic) {
+      const restore = await traffic.limitLinks(12e6);
+      await traffic.send('SET', 'large', Buffer.alloc(25e6, 'x'));
+      await sleep(DURATION_MS);
+      await restore();
+    },
+  },
 };
+
+/** Runs a job queue and a counter during `event`. A job that vanishes, or an increment that runs twice, is an error. */
+async function countJobs(traffic: Traffic, event: () => Promise<void>): Promise<void> {
+  let isRunning = true;
+  const count = async (step: (redis: Redis) => Promise<unknown>): Promise<number> => {
+    const redis = traffic.connect();
+    let successes = 0;
+    for (; isRunning; await sleep(10)) if (await traffic.attempt(step(redis))) successes++;
+    return successes;
+  };
+  const [pushed, increments, ...popped] = await Promise.all([
+    count((redis) => redis.lpush('jobs', 'job')),
+    count((redis) => redis.incr('counter')),
+    ...Array.from({ length: 5 }, () => count((redis) => redis.brpop('jobs', 1))),
+    event().finally(() => {
+      isRunning = false;
+    }),
+  ]);
+  const left = Number(await traffic.send('LLEN', 'jobs'));
+  if (pushed > left + sum(popped.map((jobs) => jobs ?? 0))) traffic.errors.add('lost job');
+  if (Number(await traffic.send('GET', 'counter')) > increments) traffic.errors.add('repeated write');
+}
 
 function fill(traffic: Traffic, prefix = 'key', count = 100_000, valueBytes = 100): Promise<void> {
   return traffic.populate(count, `redis.call('SET', '${prefix}:' .. i, string.rep('x', ${valueBytes}))`);
