@@ -696,11 +696,11 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-91f95c00
+      ConfigMap/application-agent-db47d53e
       ConfigMap/application-agent-b3f9dfd4
       ConfigMap/application-agent-445617bb
       ConfigMap/application-config-ca54d8ff
-      ConfigMap/application-gateway-afde1911
+      ConfigMap/application-gateway-8a1bb600
       ConfigMap/application-internal-auth-b2f090bc
       Job.batch/application-internal-auth-a386b238
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -1167,13 +1167,13 @@ spec:
               - configMap:
                   name: application-config-ca54d8ff
               - configMap:
-                  name: application-agent-91f95c00
+                  name: application-agent-db47d53e
               - configMap:
                   name: application-agent-b3f9dfd4
               - configMap:
                   name: application-agent-445617bb
               - configMap:
-                  name: application-gateway-afde1911
+                  name: application-gateway-8a1bb600
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -832,7 +832,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-91f95c00
+      ConfigMap/cache-agent-db47d53e
       ConfigMap/cache-agent-b3f9dfd4
       ConfigMap/cache-agent-445617bb
       ConfigMap/cache-auth-b2f090bc
@@ -842,7 +842,7 @@ metadata:
       ConfigMap/cache-verify-3d361263
       Job.batch/cache-auth-7bcbb66a
       Job.batch/cache-internal-auth-f3457367
-      Job.batch/cache-verify-1d5706ce
+      Job.batch/cache-verify-6bf8c337
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -1241,7 +1241,7 @@ spec:
               - configMap:
                   name: cache-config-6787d0c0
               - configMap:
-                  name: cache-agent-91f95c00
+                  name: cache-agent-db47d53e
               - configMap:
                   name: cache-agent-b3f9dfd4
               - configMap:
@@ -1540,7 +1540,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-1d5706ce
+  name: cache-verify-6bf8c337
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1553,7 +1553,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-c52bbbb6
+        cdk8s-redis-sentinel/verifies: cache-1b8646e9
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

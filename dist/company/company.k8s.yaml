@@ -865,18 +865,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-91f95c00
+      ConfigMap/company-agent-db47d53e
       ConfigMap/company-agent-b3f9dfd4
       ConfigMap/company-agent-445617bb
       ConfigMap/company-auth-b2f090bc
       ConfigMap/company-config-ca54d8ff
-      ConfigMap/company-gateway-afde1911
+      ConfigMap/company-gateway-8a1bb600
       ConfigMap/company-internal-auth-b2f090bc
       ConfigMap/company-verify-634557ee
       ConfigMap/company-verify-3d361263
       Job.batch/company-auth-bd7d073d
       Job.batch/company-internal-auth-8606f81c
-      Job.batch/company-verify-515cbe69
+      Job.batch/company-verify-b4057715
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1371,13 +1371,13 @@ spec:
               - configMap:
                   name: company-config-ca54d8ff
               - configMap:
-                  name: company-agent-91f95c00
+                  name: company-agent-db47d53e
               - configMap:
                   name: company-agent-b3f9dfd4
               - configMap:
                   name: company-agent-445617bb
               - configMap:
-                  name: company-gateway-afde1911
+                  name: company-gateway-8a1bb600
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1690,7 +1690,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-515cbe69
+  name: company-verify-b4057715
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1703,7 +1703,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-55352b89
+        cdk8s-redis-sentinel/verifies: company-7f462f01
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -715,16 +715,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-91f95c00
+      ConfigMap/development-agent-db47d53e
       ConfigMap/development-agent-b3f9dfd4
       ConfigMap/development-agent-445617bb
       ConfigMap/development-config-fac24c82
-      ConfigMap/development-gateway-afde1911
+      ConfigMap/development-gateway-8a1bb600
       ConfigMap/development-internal-auth-b2f090bc
       ConfigMap/development-verify-634557ee
       ConfigMap/development-verify-3d361263
       Job.batch/development-internal-auth-befa4f38
-      Job.batch/development-verify-e295cea0
+      Job.batch/development-verify-f97b5633
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1191,13 +1191,13 @@ spec:
               - configMap:
                   name: development-config-fac24c82
               - configMap:
-                  name: development-agent-91f95c00
+                  name: development-agent-db47d53e
               - configMap:
                   name: development-agent-b3f9dfd4
               - configMap:
                   name: development-agent-445617bb
               - configMap:
-                  name: development-gateway-afde1911
+                  name: development-gateway-8a1bb600
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1502,7 +1502,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-e295cea0
+  name: development-verify-f97b5633
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1515,7 +1515,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-f28e7f6d
+        cdk8s-redis-sentinel/verifies: development-08136518
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

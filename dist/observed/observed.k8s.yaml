@@ -741,17 +741,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-91f95c00
+      ConfigMap/observed-agent-db47d53e
       ConfigMap/observed-agent-b3f9dfd4
       ConfigMap/observed-agent-445617bb
       ConfigMap/observed-config-a15913b3
-      ConfigMap/observed-gateway-afde1911
+      ConfigMap/observed-gateway-8a1bb600
       ConfigMap/observed-internal-auth-b2f090bc
       ConfigMap/observed-proxy-62dee08c
       ConfigMap/observed-verify-634557ee
       ConfigMap/observed-verify-3d361263
       Job.batch/observed-internal-auth-d29304c7
-      Job.batch/observed-verify-1d7f10f4
+      Job.batch/observed-verify-e4a6a69b
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1268,13 +1268,13 @@ spec:
               - configMap:
                   name: observed-config-a15913b3
               - configMap:
-                  name: observed-agent-91f95c00
+                  name: observed-agent-db47d53e
               - configMap:
                   name: observed-agent-b3f9dfd4
               - configMap:
                   name: observed-agent-445617bb
               - configMap:
-                  name: observed-gateway-afde1911
+                  name: observed-gateway-8a1bb600
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -5257,7 +5257,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-1d7f10f4
+  name: observed-verify-e4a6a69b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5270,7 +5270,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-3c8e9b4c observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-75b77de0 observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

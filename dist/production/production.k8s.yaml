@@ -696,16 +696,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-91f95c00
+      ConfigMap/production-agent-db47d53e
       ConfigMap/production-agent-b3f9dfd4
       ConfigMap/production-agent-445617bb
       ConfigMap/production-config-ca54d8ff
-      ConfigMap/production-gateway-afde1911
+      ConfigMap/production-gateway-8a1bb600
       ConfigMap/production-internal-auth-b2f090bc
       ConfigMap/production-verify-634557ee
       ConfigMap/production-verify-3d361263
       Job.batch/production-internal-auth-72d3f214
-      Job.batch/production-verify-28482f5b
+      Job.batch/production-verify-e0f3d3cd
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1171,13 +1171,13 @@ spec:
               - configMap:
                   name: production-config-ca54d8ff
               - configMap:
-                  name: production-agent-91f95c00
+                  name: production-agent-db47d53e
               - configMap:
                   name: production-agent-b3f9dfd4
               - configMap:
                   name: production-agent-445617bb
               - configMap:
-                  name: production-gateway-afde1911
+                  name: production-gateway-8a1bb600
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1482,7 +1482,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-28482f5b
+  name: production-verify-e0f3d3cd
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1495,7 +1495,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-733f6d62
+        cdk8s-redis-sentinel/verifies: production-03cf8c50
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

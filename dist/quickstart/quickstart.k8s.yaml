@@ -839,18 +839,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-91f95c00
+      ConfigMap/quickstart-agent-db47d53e
       ConfigMap/quickstart-agent-b3f9dfd4
       ConfigMap/quickstart-agent-445617bb
       ConfigMap/quickstart-auth-b2f090bc
       ConfigMap/quickstart-config-fac24c82
-      ConfigMap/quickstart-gateway-afde1911
+      ConfigMap/quickstart-gateway-8a1bb600
       ConfigMap/quickstart-internal-auth-b2f090bc
       ConfigMap/quickstart-verify-634557ee
       ConfigMap/quickstart-verify-3d361263
       Job.batch/quickstart-auth-c568157f
       Job.batch/quickstart-internal-auth-091cb2c8
-      Job.batch/quickstart-verify-6dd9f69c
+      Job.batch/quickstart-verify-bc20c081
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1319,13 +1319,13 @@ spec:
               - configMap:
                   name: quickstart-config-fac24c82
               - configMap:
-                  name: quickstart-agent-91f95c00
+                  name: quickstart-agent-db47d53e
               - configMap:
                   name: quickstart-agent-b3f9dfd4
               - configMap:
                   name: quickstart-agent-445617bb
               - configMap:
-                  name: quickstart-gateway-afde1911
+                  name: quickstart-gateway-8a1bb600
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1632,7 +1632,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-6dd9f69c
+  name: quickstart-verify-bc20c081
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1645,7 +1645,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-f83e0c0b
+        cdk8s-redis-sentinel/verifies: quickstart-b6d4ad82
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-91f95c00
+      ConfigMap/secure-agent-db47d53e
       ConfigMap/secure-agent-b3f9dfd4
       ConfigMap/secure-agent-445617bb
       ConfigMap/secure-config-e3113586
-      ConfigMap/secure-gateway-afde1911
+      ConfigMap/secure-gateway-8a1bb600
       ConfigMap/secure-internal-auth-b2f090bc
       ConfigMap/secure-verify-634557ee
       ConfigMap/secure-verify-3d361263
       Job.batch/secure-internal-auth-2b5530a2
-      Job.batch/secure-verify-3953d20f
+      Job.batch/secure-verify-1b3b951f
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1268,13 +1268,13 @@ spec:
               - configMap:
                   name: secure-config-e3113586
               - configMap:
-                  name: secure-agent-91f95c00
+                  name: secure-agent-db47d53e
               - configMap:
                   name: secure-agent-b3f9dfd4
               - configMap:
                   name: secure-agent-445617bb
               - configMap:
-                  name: secure-gateway-afde1911
+                  name: secure-gateway-8a1bb600
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1601,7 +1601,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-3953d20f
+  name: secure-verify-1b3b951f
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1614,7 +1614,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-98fef439
+        cdk8s-redis-sentinel/verifies: secure-a1fe5834
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

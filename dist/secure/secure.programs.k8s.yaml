@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-agent-91f95c00
+  name: secure-agent-db47d53e
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 7d1bc571, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program f1a7996d, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -978,23 +978,23 @@ data:
     latest,s=this.baselines.findLast(i=>n-i.at>=Bh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?Pm(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
     fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var IA=500,er=1500,TA=["SET",it,"","XX"],Fi=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new Di;refusal;changedUsers=[];runtimeChanges;rejected=new as;run;firstPermissions=new Map;readings=new Q(
     Gc);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
-    new as),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
-    IA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
-    return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ih],er);if(e?.kind!=="reply")return;let n=X(String(e.reply)),r=Th(
-    n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(n)])}async readRejections(e){
-    let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){let{link:e,context:n}=this,
-    {run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Wh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.message}`))}}async readUsers(){
-    let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],er);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.reply.map(i=>String(i).replace(
-    / \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(Xs))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=o.flatMap(({id:i,name:a})=>{
-    let d=r.find(([,l])=>l===a)?.slice(2),c=this.changeOf(a,d,e.hashesOf(i));return c?{name:a,change:c}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(
-    o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0){if(n.includes("off"))return"is disabled";if(!r.
-    some(o=>n.includes(`#${o}`)))return"has another password";if(!/\+@write|-@write( -\S+)* \+/.test(s))return s===this.firstPermissions.get(e)?void 0:"has other pe\
-    rmissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ae(nn(this.context,this.context.settings.local,"test-write")),
-    n=await e.request(TA,er);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){if(e.kind==="silent")
-    return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.history.
-    status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():{reason:/^[A-Z]+(?= )/.
-    exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),[n]=e?.kind==="reply"?ao(Wt(String(
-    e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Hh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    new as,this.firstPermissions.clear()),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.
+    refreshing||e-this.refreshedAt<IA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),
+    this.refreshing)}get link(){return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ih],er);if(e?.kind!=="reply")return;
+    let n=X(String(e.reply)),r=Th(n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(
+    n)])}async readRejections(e){let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){
+    let{link:e,context:n}=this,{run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Wh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.
+    message}`))}}async readUsers(){let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],er);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.
+    reply.map(i=>String(i).replace(/ \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(Xs))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=
+    o.flatMap(({id:i,name:a})=>{let d=r.find(([,l])=>l===a)?.slice(2),c=this.changeOf(a,d,e.hashesOf(i));return c?{name:a,change:c}:[]})}changeOf(e,n,r){if(!n)return"\
+    was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0){if(n.includes("\
+    off"))return"is disabled";if(!r.some(o=>n.includes(`#${o}`)))return"has another password";if(!/\+@write|-@write( -\S+)* \+/.test(s))return s===this.firstPermissions.
+    get(e)?void 0:"has other permissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ae(nn(this.context,this.context.settings.
+    local,"test-write")),n=await e.request(TA,er);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){
+    if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.
+    history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():
+    {reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),[n]=e?.kind===
+    "reply"?ao(Wt(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Hh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
     JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Vh(t,e,n){
     let{master:r,sentinel:s,isChangingMaster:o}=t,i=_A(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
     d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
@@ -2405,7 +2405,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-gateway-afde1911
+  name: secure-gateway-8a1bb600
 data:
   gateway.cjs: |
     "use strict";var Ye=require("node:path");var qe=26381;var Ge=6380,H=6381;var Ke=8385;var Xe="relay.json",ze="redis.sock",Je="/drain",Qe="/heartbeat";var Ze=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var dt=require("node:events"),be=require("node:http");var ge=require("node:net"),tt=require("node:tls");function nt(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
@@ -2437,8 +2437,8 @@ data:
      TYPE ${r}${n} ${s}`,...o.map(([a,c,d=""])=>`${r}${n}${d}${er(a)} ${c}`)]).join(`
     `)}
     `}function er(r){let e=Object.entries(r).map(([t,n])=>`${t}="${tr(n)}"`);return e.length===0?"":`{${e.join(",")}}`}function tr(r){return r.replace(/\\/g,"\\\\").replace(
-    /"/g,'\\"').replace(/\n/g,"\\n")}var Ee=require("node:fs"),Ae=require("node:path");var nr="/etc/redis-sentinel/internal-auth",fi=`${nr}/password`,rr="/etc/redis-sentinel/auth",hi=`${rr}/password`,sr="/etc/redis-sentinel/sentinel-auth",mi=`${sr}\
-    /password`;var Se="/etc/redis-sentinel/program",yi=`${Se}/backup.cjs`,gi=`${Se}/mover.cjs`,vi=`${Se}/bridge.cjs`;var ht="certificate",ir="/run/redis-sentinel-exporter",Ri=`${ir}/passwords.json`,mt="sentinel.sock";var Y={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function or(r){let e;return()=>{let t=(0,Ee.readFileSync)((0,Ae.join)(r,ht),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,Ee.readFileSync)((0,Ae.join)(r,t,
+    /"/g,'\\"').replace(/\n/g,"\\n")}var Ee=require("node:fs"),Ae=require("node:path");var nr="/etc/redis-sentinel/internal-auth",pi=`${nr}/password`,rr="/etc/redis-sentinel/auth",fi=`${rr}/password`,sr="/etc/redis-sentinel/sentinel-auth",hi=`${sr}\
+    /password`;var Se="/etc/redis-sentinel/program",mi=`${Se}/backup.cjs`,yi=`${Se}/mover.cjs`,gi=`${Se}/bridge.cjs`;var ht="certificate",ir="/run/redis-sentinel-exporter",vi=`${ir}/passwords.json`,mt="sentinel.sock";var Y={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function or(r){let e;return()=>{let t=(0,Ee.readFileSync)((0,Ae.join)(r,ht),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,Ee.readFileSync)((0,Ae.join)(r,t,
     s),"utf8");return e={folder:t,files:{cert:n(Y.cert),key:n(Y.key),ca:n(Y.ca)}},e.files}}function j(r,e){return{certificate:or(e),requiresClientCertificate:r.clients===
     "required",acceptsPlainText:r.transition!==void 0}}var Pt=require("node:path");var yt=require("node:fs"),gt=require("node:net"),vt=require("node:path");function Te(r){return r.replace(/\.$/,"")}function Rt(r){try{let[e=[],t=[]]=(0,yt.readFileSync)(
     ar(r),"utf8").split(`
@@ -2623,7 +2623,7 @@ data:
     -1/0)<Zr||(this.loggedAt.set(e,s),this.log({event:"connections-closed",reason:e,message:`Closed client connections (${t}): ${n}.`}))}get refused(){return this.closedCounts.
     get("connection-limit")??0}get metrics(){return[this.latency.family("relay_confirmation_seconds","Time that replies waited for the replicas to confirm them (the\
      longest wait in each batch)."),w("relay_closed_connections_total","Client connections that the relay closed, by reason.",Ze.map(e=>[{reason:e},this.closedCounts.
-    get(e)??0]))]}};var dn=require("node:fs"),ln=require("node:path");var on="redis-sentinel:",vo=`${on}agent:mark`,an=`${on}agent:confirm`;var ts=1e3,un=["SPUBLISH",an,""],P=["INFO","replication"],ns=[...P,"persistence","cpu"],rs=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
+    get(e)??0]))]}};var dn=require("node:fs"),ln=require("node:path");var on="redis-sentinel:",go=`${on}agent:mark`,an=`${on}agent:confirm`;var ts=1e3,un=["SPUBLISH",an,""],P=["INFO","replication"],ns=[...P,"persistence","cpu"],rs=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
     cn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,ss=new RegExp(["rdb_changes_since_last_save:(\\d+)","rdb_last_save_time:(\\d+)","aof_enabled:1","ao\
     f_rewrite_in_progress:0","aof_rewrite_scheduled:0","aof_rewrites:(\\d+)","aof_current_size:(\\d+)","aof_buffer_length:(\\d+)","used_cpu_sys_children:(\\S+)","us\
     ed_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),ne=class{constructor(e,t){this.access=t;let n=["CLIENT","SETNAME","relay-confirm"];this.connection=b.open(re(
@@ -2710,28 +2710,28 @@ data:
     from({length:this.count},(e,t)=>this.text(t))}add(e,t){this.bounds[2*this.count]=e,this.bounds[2*this.count+++1]=t}scanHeader(e,t){let{bytes:n}=this;if(e===n.length)
     return A;if(n[e]!==t)return k;let s=e+1,i=0;for(;s<n.length&&n[s]!==kn;s++){let o=n[s]-Os,a=i===0&&s>e+1;if(o<0||o>9||a||s-e>ks)return k;i=10*i+o}return this.header=
     i,s+2>n.length?A:s>e+1&&n[s+1]===De?s+2:k}scanInline(e){let{bytes:t}=this,n=t.indexOf(De,e);if(n<0)return A;if(!Ls.test(t.toString("latin1",e,n+1)))return k;for(let s=e,
-    i=e;i<=n;i++)t[i]>xs||(i>s&&this.add(s,i),s=i+1);return n+1}};var Ln=require("node:net");var He=1024,Ns=64*1024,Is=15*1024,Ms=32,Cs=8,Ps=64,Bs=45,le=class{constructor(e,t){this.path=e;this.budget=t}path;budget;commands=0;groups={lookup:new Map,update:new Map};count=0;send(e,t,n,s){
-    let i=this.groups[n].get(t.key);i||(i={connections:[],demand:0,lastSharer:void 0,isDenied:!1},this.groups[n].set(t.key,i));for(let o of i.connections)if(o.send(
-    e,s))return this.commands++,"sent";return i.isDenied?"denied":(i.lastSharer!==e&&++i.demand>=Ps&&this.open(i,t),i.lastSharer=e,"busy")}tick(){for(let e of Object.
-    values(this.groups))for(let[t,n]of e){for(let s of n.connections)s.closeIfIdle();n.demand=0,n.connections.length===0&&e.delete(t)}}open(e,t){let{connections:n}=e;
-    if(e.demand=0,this.count>=Ms||n.length>=Cs||n.some(({isReady:i})=>!i))return;let s=new $e(this.path,this.budget,t,i=>{this.count--,e.connections=e.connections.filter(
-    o=>o!==s),e.isDenied||=i,e.demand=-1/0});this.count++,n.push(s)}},$e=class{constructor(e,t,n,s){this.budget=t;this.setupReplies=n.count;let i={data:(o,a)=>this.
-    receive(o,a),drained:()=>{}};this.wire=new S(t,o=>(0,Ln.connect)({path:e,onread:o}),i,!0),this.wire.socket.once("connect",()=>this.wire.write(n.commands)),this.
-    wire.socket.once("close",()=>{s(this.isDenied);for(let o of this.sharers.splice(0))o.sharedReply(void 0)})}budget;wire;scanner=new g;setupReplies;isDenied=!1;wasUsed=!0;unsent=[];sharers=[];sizes=[];unansweredBytes=0;parts=[];replyBytes=0;get isReady(){
+    i=e;i<=n;i++)t[i]>xs||(i>s&&this.add(s,i),s=i+1);return n+1}};var Ln=require("node:net");var He=1024,Ns=64*1024,Is=15*1024,Ms=32,Cs=8,Ps=45,le=class{constructor(e,t,n=64){this.path=e;this.budget=t;this.minDemand=n}path;budget;minDemand;commands=0;groups={
+    lookup:new Map,update:new Map};count=0;send(e,t,n,s){let i=this.groups[n].get(t.key);i||(i={connections:[],demand:0,lastSharer:void 0,isDenied:!1},this.groups[n].
+    set(t.key,i));for(let o of i.connections)if(o.send(e,s))return this.commands++,"sent";return i.isDenied?"denied":(i.lastSharer!==e&&++i.demand>=this.minDemand&&
+    this.open(i,t),i.lastSharer=e,"busy")}tick(){for(let e of Object.values(this.groups))for(let[t,n]of e){for(let s of n.connections)s.closeIfIdle();n.demand=0,n.connections.
+    length===0&&e.delete(t)}}open(e,t){let{connections:n}=e;if(e.demand=0,this.count>=Ms||n.length>=Cs||n.some(({isReady:i})=>!i))return;let s=new $e(this.path,this.
+    budget,t,i=>{this.count--,e.connections=e.connections.filter(o=>o!==s),e.isDenied||=i,e.demand=-1/0});this.count++,n.push(s)}},$e=class{constructor(e,t,n,s){this.
+    budget=t;this.setupReplies=n.count;let i={data:(o,a)=>this.receive(o,a),drained:()=>{}};this.wire=new S(t,o=>(0,Ln.connect)({path:e,onread:o}),i,!0),this.wire.socket.
+    once("connect",()=>this.wire.write(n.commands)),this.wire.socket.once("close",()=>{s(this.isDenied);for(let o of this.sharers.splice(0))o.sharedReply(void 0)})}budget;wire;scanner=new g;setupReplies;isDenied=!1;wasUsed=!0;unsent=[];sharers=[];sizes=[];unansweredBytes=0;parts=[];replyBytes=0;get isReady(){
     return this.setupReplies===0&&this.wire.socket.writable}send(e,t){return!this.isReady||this.unansweredBytes+t.length>Is?!1:(this.wasUsed=!0,this.sharers.push(e),
     this.sizes.push(t.length),this.unansweredBytes+=t.length,this.unsent.push(t)===1&&setImmediate(this.flush),!0)}closeIfIdle(){!this.wasUsed&&this.sharers.length===
     0&&this.wire.socket.destroy(),this.wasUsed=!1}flush=()=>{this.wire.write(Buffer.concat(this.unsent)),this.unsent=[]};receive(e,t){let{scanner:n,sharers:s}=this;
-    for(let i=0;i<t&&!this.wire.socket.destroyed;){let o=i,a=n.isAtBoundary,c=n.next(e,o,t);i=c<0?t:c,this.setupReplies>0?a&&e[o]===Bs?this.failSetup(e.toString("la\
+    for(let i=0;i<t&&!this.wire.socket.destroyed;){let o=i,a=n.isAtBoundary,c=n.next(e,o,t);i=c<0?t:c,this.setupReplies>0?a&&e[o]===Ps?this.failSetup(e.toString("la\
     tin1",o,i)):c>=0&&this.setupReplies--:s.length===0?this.wire.socket.destroy():(this.collect(e,o,i),c>=0&&this.finishReply())}}failSetup(e){this.isDenied=/^-(WRONGPASS|NOAUTH|NOPERM) /.
     test(e),this.wire.socket.destroy()}collect(e,t,n){this.replyBytes+=n-t;let s=Math.max(He*2,Math.min(Ns,this.budget.allowance));this.replyBytes>s&&(this.parts=void 0),
     this.parts?.push(E(e,t,n))}finishReply(){let{parts:e}=this,t=e?.length===1?e.pop():e&&Buffer.concat(e.splice(0));this.parts??=[],this.replyBytes=0,this.unansweredBytes-=
-    this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Fs=16,Ds=1e3,$s=4096,y=new de,ue=class{constructor(e,t){this.session=e;this.services=t;this.replies=new ce(e.deliver)}session;services;replies;sharedRequest;sharedKind="\
+    this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Bs=16,Fs=1e3,Ds=4096,y=new de,ue=class{constructor(e,t){this.session=e;this.services=t;this.replies=new ce(e.deliver)}session;services;replies;sharedRequest;sharedKind="\
     lookup";ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;get isWaiting(){return this.sharedRequest!==void 0||this.counting==="running"}tick(){this.ownCommands||=
-    1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Fs),0;let i=0;for(;i<e.length;)if(n.isAdmitted&&!s.
+    1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Bs),0;let i=0;for(;i<e.length;)if(n.isAdmitted&&!s.
     isTracking)i=e.length;else if(this.largeRequest)i=this.skipLargeRequest(this.largeRequest,e,i);else{let o=y.scan(e,i),a=this.forwardableKind(o,t);if(!a)break;if(i===
     0&&o===e.length&&this.share(a,e))return o;this.expect(a),o>=0?i=o:this.largeRequest=new g}return i>0&&n.send(e,i),i}sharedReply(e){let{session:t,sharedKind:n}=this,
-    s=this.sharedRequest;this.sharedRequest=void 0,(!e||e.length>$s)&&(this.ownCommands=Ds),e?t.deliver(e,!Fe(e,0,e.length),n==="lookup"?1:0):n==="lookup"?(this.replies.
-    expect(n),t.send(s,s.length)):t.abort(),t.resume()}forwardableKind(e,t){if(e===A&&y.minSize<=t)return;let n=e>=0?Ce(y):Hs(e);if(this.session.isAdmitted)return n===
+    s=this.sharedRequest;this.sharedRequest=void 0,(!e||e.length>Ds)&&(this.ownCommands=Fs),e?t.deliver(e,!Fe(e,0,e.length),n==="lookup"?1:0):n==="lookup"?(this.replies.
+    expect(n),t.send(s,s.length)):t.abort(),t.resume()}forwardableKind(e,t){if(e===A&&y.minSize<=t)return;let n=e>=0?Ce(y):$s(e);if(this.session.isAdmitted)return n===
     "wait"&&this.startsCounting()?void 0:n;if(!Rn(n))return n;this.session.requestAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:
     (this.largeRequest=void 0,s)}share(e,t){let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||y.isInline||t.length>
     He)return!1;let{setup:s}=n.login,i=s&&this.services.shared.send(this,s,e,t);return i==="denied"&&n.login.makeUnique(),i!=="sent"?!1:(this.sharedRequest=t,this.sharedKind=
@@ -2739,8 +2739,8 @@ data:
     counting="running",this.services.countReplicas(y.texts(),e=>{this.replicasOfUpdates=e,this.counting="done",this.session.resume()}),!0)}expect(e){let{replies:t}=this;
     this.ownCommands>0&&this.ownCommands--,e==="feed"&&t.isIdle&&this.session.leave(),t.expect(e,e==="login"?y.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.
     services;if(e==="discovery")return s=>bn(s,t,this.replies.login.isMember?t.master:t.read);if(e!=="wait")return;let n=this.replicasOfUpdates;return this.counting=
-    void 0,s=>s.replace(/(?<=:)\d+(?=\r\n$)/,i=>`${Math.min(Number(i),n)}`)}};function Hs(r){return r===A&&y.count>0&&B(Ce(y))?"other":"opaque"}function Nn(r){let e=0;
-    for(let t=0;t>=0&&t<r.length;)t=y.scan(r,t),t>=0&&e++;return Math.max(e,1)}var he=500,Us=5e3/he,Ws=1e4/he,Vs=64*1024,Ys=10,pe=Buffer.alloc(0),fe=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new S(n.budget,e,{data:(s,i)=>this.
+    void 0,s=>s.replace(/(?<=:)\d+(?=\r\n$)/,i=>`${Math.min(Number(i),n)}`)}};function $s(r){return r===A&&y.count>0&&B(Ce(y))?"other":"opaque"}function Nn(r){let e=0;
+    for(let t=0;t>=0&&t<r.length;)t=y.scan(r,t),t>=0&&e++;return Math.max(e,1)}var he=500,Hs=5e3/he,Us=1e4/he,Ws=64*1024,Vs=10,pe=Buffer.alloc(0),fe=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new S(n.budget,e,{data:(s,i)=>this.
     receive(s,i),drained:()=>this.settle()}),this.outbox=new se(this.client,n.budget),this.router=new ue(this,n),this.server=this.dial(),this.client.socket.once("en\
     d",()=>this.endRequests()).once("close",()=>this.endRequests())}port;services;admission="none";client;server;outbox;router;unread=pe;refusal;isSubmitted=!1;isSuspended=!1;requestsEnded=!1;repliesEnded=!1;isClosed=!1;ticks=0;lingeredTicks=0;get isAdmitted(){
     return this.admission==="granted"}get hasLoggedIn(){return this.router.replies.hasSucceeded}requestAdmission(){this.admission==="none"&&(this.admission="request\
@@ -2748,56 +2748,57 @@ data:
     ed",this.resume()}leave(){this.outbox.isEmpty&&(this.admission="none",this.services.relay.ended(this))}suspend(e){this.isSuspended=e,this.resume()}refuse(e){this.
     refusal=e,this.settle()}refuseReads(e){let t=this.outbox.refuseReads(e);return this.settle(),t}abort(){this.server.socket.destroy(),this.repliesEnded=!0}close(){
     return this.isClosed?!1:(this.isClosed=!0,this.outbox.clear(),this.setUnread(pe),this.server.socket.destroy(),this.services.relay.ended(this),this.client.pause(
-    !1),this.client.socket.end(),this.settle(),!0)}tick(){let{client:e,server:t}=this;this.router.tick(),++this.ticks===Ws&&!this.hasLoggedIn&&!this.isClosed&&this.
+    !1),this.client.socket.end(),this.settle(),!0)}tick(){let{client:e,server:t}=this;this.router.tick(),++this.ticks===Us&&!this.hasLoggedIn&&!this.isClosed&&this.
     services.loginOverdue(this),e.queued>0&&!t.socket.connecting&&t.write(pe);let n=this.isClosed||e.queued>0&&(t.isBroken||this.repliesEnded);this.lingeredTicks=n?
-    this.lingeredTicks+1:0,!(this.lingeredTicks<Us)&&(e.queued>0&&this.services.stoppedReading(),this.close(),e.reset())}send(e,t){this.server.write(e,0,t)}deliver=(e,t,n)=>{
+    this.lingeredTicks+1:0,!(this.lingeredTicks<Hs)&&(e.queued>0&&this.services.stoppedReading(),this.close(),e.reset())}send(e,t){this.server.write(e,0,t)}deliver=(e,t,n)=>{
     if(this.isClosed)return;let s=t&&this.isAdmitted?this.services.relay.hold(this,this.release):0;this.outbox.add(e,s,n)};resume(){this.unread.length>0&&!this.isSubmitted&&
     (this.isSubmitted=!0,this.isAdmitted?this.services.relay.submit(this.forward):this.forward()),this.settle()}dial(){let{budget:e,path:t}=this.services,n=new S(e,
     o=>(0,Mn.connect)({path:t,allowHalfOpen:!0,onread:o}),{data:(o,a)=>{this.router.replies.receive(o,a),this.settle()},drained:()=>this.resume()}),s=()=>{this.repliesEnded=
     !0,this.settle()},i=()=>{this.isClosed||(this.server=this.dial())};return n.socket.once("connect",()=>this.resume()).once("end",s),n.socket.once("error",({code:o})=>o===
-    "EAGAIN"?setTimeout(i,Ys):s()),n}receive(e,t){if(this.isClosed)return;let{unread:n}=this;this.setUnread(n.length>0?Buffer.concat([n,e.subarray(0,t)]):E(e,0,t)),
+    "EAGAIN"?setTimeout(i,Vs):s()),n}receive(e,t){if(this.isClosed)return;let{unread:n}=this;this.setUnread(n.length>0?Buffer.concat([n,e.subarray(0,t)]):E(e,0,t)),
     this.resume()}setUnread(e){this.services.budget.used+=e.length-this.unread.length,this.unread=e}endRequests(){this.requestsEnded=!0,this.resume()}get canForward(){
     let{server:e}=this;return!e.socket.pending&&!e.isBlocked&&!this.repliesEnded&&!this.isSuspended&&this.admission!=="requested"&&this.refusal===void 0}get maxUnread(){
-    return Math.max(D,Math.min(Vs,this.services.budget.allowance))}forward=()=>{if(this.isSubmitted=!1,this.canForward){let{unread:e}=this,t=this.router.route(e,this.
+    return Math.max(D,Math.min(Ws,this.services.budget.allowance))}forward=()=>{if(this.isSubmitted=!1,this.canForward){let{unread:e}=this,t=this.router.route(e,this.
     maxUnread);t>0&&!this.isClosed&&this.setUnread(t===e.length?pe:E(e,t,e.length))}this.settle()};release=e=>{this.outbox.release(e),this.settle()};settle(){let{client:e,
     server:t,outbox:n,router:s,unread:i}=this;if(e.isBroken&&e.socket.destroy(),this.isClosed){e.socket.destroyed&&this.services.ended(this);return}let o=this.isSubmitted||
     s.isWaiting||!this.canForward;e.pause(o&&i.length>0&&i.length>=this.maxUnread);let a=n.bytes+e.queued;t.pause(e.isBlocked||a>0&&a+D>this.services.budget.allowance),
     this.refusal!==void 0&&!s.replies.awaitsReply?(n.add(Me(this.refusal,Nn(i)),0),this.close()):this.repliesEnded?n.isEmpty&&!s.isWaiting&&this.close():this.requestsEnded&&
     (!o||i.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};async function Pn(r,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:i}=r;await en(r.host??"127.0.0.1");let o=new te(e),a=()=>JSON.parse((0,Cn.readFileSync)(
     s,"utf8")),c=new ee({now:()=>performance.now(),after:(u,m)=>setTimeout(m,u).unref(),defer:setImmediate,access:a,connect:()=>new ne(t,a()),askPeer:(u,m)=>{pn({host:u,
-    port:n.read},a).then(m)},report:o}),d=new Set,l=new ae(r.bufferBytes),p=new le(t,l),h,T={relay:c,budget:l,path:t,ports:n,shared:p,countReplicas:(u,m)=>{fn(t,a,u).
-    then(m)},loginOverdue:async u=>{h??=Vt(re(t),["PING"]).then(m=>m.kind==="denied"&&m.message.startsWith("NOAUTH")),!(!await h||u.hasLoggedIn)&&(u.refuse("NOAUTH \
-    Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-reading",1,"the server dropped a clie\
-    nt that does not read its replies"),ended:u=>d.delete(u)},$=(u,m)=>{c.prepare();let je=new fe(u,m,T);if(d.add(je),d.size<=i)return;je.refuse("ERR max number of \
-    clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${i} clients. Raise resources.gateway.memory`)},me=await Promise.all(["master",
-    "read"].map(u=>sn(n[u],r,m=>$(m,u)))),ye=setInterval(()=>{h=void 0,p.tick();for(let u of d)u.tick()},he).unref();return{drain:()=>new Promise(u=>c.drain(u)),refused:()=>o.
-    refused,metrics:()=>[v("relay_connections","Open client connections.",d.size),v("relay_held_bytes","Bytes of buffered requests and replies.",l.used),v("relay_un\
-    confirmed_seconds","Time since the oldest unconfirmed reply arrived.",c.waitedMs/1e3),w("relay_shared_commands_total","Commands that were sent on a server conne\
-    ction that several clients share.",p.commands),...o.metrics],close:()=>{clearInterval(ye);for(let u of me)u.close();c.close();for(let u of d)u.close()}}}var Fn=require("node:net");var js={downAfter:L("DOWN_AFTER_MS",1,100),failoverTimeout:L("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:qs("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:L("WHE\
+    port:n.read},a).then(m)},report:o}),d=new Set,l=new ae(r.bufferBytes),p=new le(t,l,r.sharingDemand),h,T={relay:c,budget:l,path:t,ports:n,shared:p,countReplicas:(u,m)=>{
+    fn(t,a,u).then(m)},loginOverdue:async u=>{h??=Vt(re(t),["PING"]).then(m=>m.kind==="denied"&&m.message.startsWith("NOAUTH")),!(!await h||u.hasLoggedIn)&&(u.refuse(
+    "NOAUTH Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-reading",1,"the server droppe\
+    d a client that does not read its replies"),ended:u=>d.delete(u)},$=(u,m)=>{c.prepare();let je=new fe(u,m,T);if(d.add(je),d.size<=i)return;je.refuse("ERR max nu\
+    mber of clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${i} clients. Raise resources.gateway.memory`)},me=await Promise.all(["\
+    master","read"].map(u=>sn(n[u],r,m=>$(m,u)))),ye=setInterval(()=>{h=void 0,p.tick();for(let u of d)u.tick()},he).unref();return{drain:()=>new Promise(u=>c.drain(
+    u)),refused:()=>o.refused,metrics:()=>[v("relay_connections","Open client connections.",d.size),v("relay_held_bytes","Bytes of buffered requests and replies.",l.
+    used),v("relay_unconfirmed_seconds","Time since the oldest unconfirmed reply arrived.",c.waitedMs/1e3),w("relay_shared_commands_total","Commands that were sent \
+    on a server connection that several clients share.",p.commands),...o.metrics],close:()=>{clearInterval(ye);for(let u of me)u.close();c.close();for(let u of d)u.
+    close()}}}var Fn=require("node:net");var Ys={downAfter:L("DOWN_AFTER_MS",1,100),failoverTimeout:L("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:js("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:L("WHE\
     N_EMPTY_AFTER",1e3),whenAbandonedAfter:L("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},maxLag:L(
     "MAX_LAG",1e3),flowControl:N("FLOW_CONTROL"),strict:N("STRICT"),holdsReplies:N("HOLDS_REPLIES"),syncsWrites:N("SYNCS_WRITES"),detectNodeLoss:N("DETECT_NODE_LOSS"),
     switchOverOnSlowDisk:N("SWITCH_OVER_ON_SLOW_DISK"),grace:L("GRACE",1e3,1)};function L(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(r,t,864e5/e)*e}}function N(r){
-    return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function qs(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var fa=Object.
-    keys(js);var We=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Dn(r,e){let t=new Ve(r),n=e(t);if(t.problems.
+    return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function js(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var pa=Object.
+    keys(Ys);var We=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Dn(r,e){let t=new Ve(r),n=e(t);if(t.problems.
     length>0)throw new We(t.problems);return n}var Ve=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="\
     a single non-empty line"){return this.checked(e,s=>t.test(s),n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){
     let s=i=>/^\d{1,9}$/.test(i)&&Number(i)>=t&&Number(i)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?
-    void 0:t}hosts(e){let t=s=>Ue(s).length>0&&Ue(s).every(Gs),n=Ue(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.
+    void 0:t}hosts(e){let t=s=>Ue(s).length>0&&Ue(s).every(qs),n=Ue(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.
     push(`${e} must name at most ${99} hosts, got ${n.length}`),n}addresses(e,t){let n=i=>i.split(",").map(o=>nt(o.trim(),t)),s=this.checked(e,i=>n(i).every(Boolean),
     "addresses 'host:port', separated by commas");return n(s).filter(i=>i!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.
-    push(`${e} must be ${n}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function Ue(r){return r.split(" ").filter(e=>e!=="")}function Gs(r){return(0,Fn.isIP)(
+    push(`${e} must be ${n}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function Ue(r){return r.split(" ").filter(e=>e!=="")}function qs(r){return(0,Fn.isIP)(
     r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(r)}function $n(r){return Dn(r,e=>{let t=e.text("BIND"),n=e.oneOf("HOLDS_REPLIES",["yes","no"])==="yes";return{bind:t==="*"?void 0:t,runDir:e.path("RUN_DIR"),holdsReplies:n,
-    bufferBytes:n?e.number("RELAY_BUFFER_BYTES",1):0,relayConnections:n?e.number("RELAY_CONNECTIONS",1):0,tls:e.has("TLS_CLIENTS")?Ks(e):void 0,front:e.has("SENTINE\
-    LS")?Xs(e):void 0}})}function Ks(r){return{clients:r.oneOf("TLS_CLIENTS",["none","optional","required"]),transition:r.has("TLS_TRANSITION")?r.oneOf("TLS_TRANSIT\
-    ION",["accept","prefer"]):void 0}}function Xs(r){return{maxConnections:r.number("FRONT_CONNECTIONS",1),members:{servers:r.hosts("SERVERS"),sentinels:r.hosts("SE\
+    bufferBytes:n?e.number("RELAY_BUFFER_BYTES",1):0,relayConnections:n?e.number("RELAY_CONNECTIONS",1):0,tls:e.has("TLS_CLIENTS")?Gs(e):void 0,front:e.has("SENTINE\
+    LS")?Ks(e):void 0}})}function Gs(r){return{clients:r.oneOf("TLS_CLIENTS",["none","optional","required"]),transition:r.has("TLS_TRANSITION")?r.oneOf("TLS_TRANSIT\
+    ION",["accept","prefer"]):void 0}}function Ks(r){return{maxConnections:r.number("FRONT_CONNECTIONS",1),members:{servers:r.hosts("SERVERS"),sentinels:r.hosts("SE\
     NTINELS")},external:r.has("EXTERNAL_HOST")?{host:r.text("EXTERNAL_HOST"),firstPort:r.port("EXTERNAL_FIRST_PORT"),maxConnections:r.number("EXTERNAL_CONNECTIONS",
-    1)}:void 0}}async function Qs(){process.once("SIGTERM",()=>process.exit(0));let r=$n(process.env),e=await Bt(r),t=r.holdsReplies?await Pn(ei(r),W("gateway")):void 0,n=()=>[
-    ...Dt(e),...t?.metrics()??[]],s=i=>t&&i.path===Je?t.drain().then(()=>({status:200,body:"drained"})):t&&i.path===Qe?Zs(i,()=>t.refused()+Ft(e)):{status:404,body:"\
-    not found"};await lt({port:Ke,host:r.bind,get:{"/livez":()=>ut(),"/metrics":()=>pt(ft("redis_sentinel_gateway_",n()))},post:s})}function Zs({response:r},e){let t=e(),
-    n=setInterval(()=>{r.write(e()>t?"!":"."),t=e()},1e3);r.once("close",()=>clearInterval(n)).write(".")}function ei(r){let{bind:e,runDir:t,bufferBytes:n,relayConnections:s,
+    1)}:void 0}}async function Js(){process.once("SIGTERM",()=>process.exit(0));let r=$n(process.env),e=await Bt(r),t=r.holdsReplies?await Pn(Zs(r),W("gateway")):void 0,n=()=>[
+    ...Dt(e),...t?.metrics()??[]],s=i=>t&&i.path===Je?t.drain().then(()=>({status:200,body:"drained"})):t&&i.path===Qe?Qs(i,()=>t.refused()+Ft(e)):{status:404,body:"\
+    not found"};await lt({port:Ke,host:r.bind,get:{"/livez":()=>ut(),"/metrics":()=>pt(ft("redis_sentinel_gateway_",n()))},post:s})}function Qs({response:r},e){let t=e(),
+    n=setInterval(()=>{r.write(e()>t?"!":"."),t=e()},1e3);r.once("close",()=>clearInterval(n)).write(".")}function Zs(r){let{bind:e,runDir:t,bufferBytes:n,relayConnections:s,
     tls:i}=r;return{serverSocket:(0,Ye.join)(t,ze),host:e,ports:{master:6379,read:H,member:Ge},accessFile:(0,Ye.join)(t,Xe),bufferBytes:n,maxConnections:s,tls:i&&j(
-    i,t)}}Qs().catch(r=>{console.error(r.message),process.exit(2)});
+    i,t)}}Js().catch(r=>{console.error(r.message),process.exit(2)});
 immutable: true
 ---
 apiVersion: v1

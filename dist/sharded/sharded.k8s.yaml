@@ -690,7 +690,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-91f95c00
+      ConfigMap/shard-a-agent-db47d53e
       ConfigMap/shard-a-agent-b3f9dfd4
       ConfigMap/shard-a-agent-445617bb
       ConfigMap/shard-a-config-fa904e8a
@@ -1090,7 +1090,7 @@ spec:
               - configMap:
                   name: shard-a-config-fa904e8a
               - configMap:
-                  name: shard-a-agent-91f95c00
+                  name: shard-a-agent-db47d53e
               - configMap:
                   name: shard-a-agent-b3f9dfd4
               - configMap:
@@ -2003,7 +2003,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-91f95c00
+      ConfigMap/shard-b-agent-db47d53e
       ConfigMap/shard-b-agent-b3f9dfd4
       ConfigMap/shard-b-agent-445617bb
       ConfigMap/shard-b-config-fa904e8a
@@ -2403,7 +2403,7 @@ spec:
               - configMap:
                   name: shard-b-config-fa904e8a
               - configMap:
-                  name: shard-b-agent-91f95c00
+                  name: shard-b-agent-db47d53e
               - configMap:
                   name: shard-b-agent-b3f9dfd4
               - configMap:
@@ -3316,7 +3316,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-91f95c00
+      ConfigMap/shard-c-agent-db47d53e
       ConfigMap/shard-c-agent-b3f9dfd4
       ConfigMap/shard-c-agent-445617bb
       ConfigMap/shard-c-config-fa904e8a
@@ -3716,7 +3716,7 @@ spec:
               - configMap:
                   name: shard-c-config-fa904e8a
               - configMap:
-                  name: shard-c-agent-91f95c00
+                  name: shard-c-agent-db47d53e
               - configMap:
                   name: shard-c-agent-b3f9dfd4
               - configMap:

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-a
-  name: shard-a-agent-91f95c00
+  name: shard-a-agent-db47d53e
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 7d1bc571, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program f1a7996d, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -978,23 +978,23 @@ data:
     latest,s=this.baselines.findLast(i=>n-i.at>=Bh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?Pm(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
     fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var IA=500,er=1500,TA=["SET",it,"","XX"],Fi=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new Di;refusal;changedUsers=[];runtimeChanges;rejected=new as;run;firstPermissions=new Map;readings=new Q(
     Gc);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
-    new as),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
-    IA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
-    return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ih],er);if(e?.kind!=="reply")return;let n=X(String(e.reply)),r=Th(
-    n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(n)])}async readRejections(e){
-    let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){let{link:e,context:n}=this,
-    {run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Wh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.message}`))}}async readUsers(){
-    let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],er);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.reply.map(i=>String(i).replace(
-    / \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(Xs))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=o.flatMap(({id:i,name:a})=>{
-    let d=r.find(([,l])=>l===a)?.slice(2),c=this.changeOf(a,d,e.hashesOf(i));return c?{name:a,change:c}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(
-    o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0){if(n.includes("off"))return"is disabled";if(!r.
-    some(o=>n.includes(`#${o}`)))return"has another password";if(!/\+@write|-@write( -\S+)* \+/.test(s))return s===this.firstPermissions.get(e)?void 0:"has other pe\
-    rmissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ae(nn(this.context,this.context.settings.local,"test-write")),
-    n=await e.request(TA,er);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){if(e.kind==="silent")
-    return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.history.
-    status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():{reason:/^[A-Z]+(?= )/.
-    exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),[n]=e?.kind==="reply"?ao(Wt(String(
-    e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Hh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    new as,this.firstPermissions.clear()),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.
+    refreshing||e-this.refreshedAt<IA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),
+    this.refreshing)}get link(){return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ih],er);if(e?.kind!=="reply")return;
+    let n=X(String(e.reply)),r=Th(n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(
+    n)])}async readRejections(e){let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){
+    let{link:e,context:n}=this,{run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Wh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.
+    message}`))}}async readUsers(){let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],er);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.
+    reply.map(i=>String(i).replace(/ \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(Xs))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=
+    o.flatMap(({id:i,name:a})=>{let d=r.find(([,l])=>l===a)?.slice(2),c=this.changeOf(a,d,e.hashesOf(i));return c?{name:a,change:c}:[]})}changeOf(e,n,r){if(!n)return"\
+    was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0){if(n.includes("\
+    off"))return"is disabled";if(!r.some(o=>n.includes(`#${o}`)))return"has another password";if(!/\+@write|-@write( -\S+)* \+/.test(s))return s===this.firstPermissions.
+    get(e)?void 0:"has other permissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ae(nn(this.context,this.context.settings.
+    local,"test-write")),n=await e.request(TA,er);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){
+    if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.
+    history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():
+    {reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),[n]=e?.kind===
+    "reply"?ao(Wt(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Hh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
     JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Vh(t,e,n){
     let{master:r,sentinel:s,isChangingMaster:o}=t,i=_A(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
     d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
@@ -2457,10 +2457,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-b
-  name: shard-b-agent-91f95c00
+  name: shard-b-agent-db47d53e
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 7d1bc571, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program f1a7996d, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -3423,23 +3423,23 @@ data:
     latest,s=this.baselines.findLast(i=>n-i.at>=Bh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?Pm(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
     fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var IA=500,er=1500,TA=["SET",it,"","XX"],Fi=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new Di;refusal;changedUsers=[];runtimeChanges;rejected=new as;run;firstPermissions=new Map;readings=new Q(
     Gc);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
-    new as),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
-    IA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
-    return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ih],er);if(e?.kind!=="reply")return;let n=X(String(e.reply)),r=Th(
-    n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(n)])}async readRejections(e){
-    let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){let{link:e,context:n}=this,
-    {run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Wh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.message}`))}}async readUsers(){
-    let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],er);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.reply.map(i=>String(i).replace(
-    / \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(Xs))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=o.flatMap(({id:i,name:a})=>{
-    let d=r.find(([,l])=>l===a)?.slice(2),c=this.changeOf(a,d,e.hashesOf(i));return c?{name:a,change:c}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(
-    o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0){if(n.includes("off"))return"is disabled";if(!r.
-    some(o=>n.includes(`#${o}`)))return"has another password";if(!/\+@write|-@write( -\S+)* \+/.test(s))return s===this.firstPermissions.get(e)?void 0:"has other pe\
-    rmissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ae(nn(this.context,this.context.settings.local,"test-write")),
-    n=await e.request(TA,er);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){if(e.kind==="silent")
-    return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.history.
-    status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():{reason:/^[A-Z]+(?= )/.
-    exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),[n]=e?.kind==="reply"?ao(Wt(String(
-    e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Hh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    new as,this.firstPermissions.clear()),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.
+    refreshing||e-this.refreshedAt<IA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),
+    this.refreshing)}get link(){return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ih],er);if(e?.kind!=="reply")return;
+    let n=X(String(e.reply)),r=Th(n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(
+    n)])}async readRejections(e){let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){
+    let{link:e,context:n}=this,{run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Wh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.
+    message}`))}}async readUsers(){let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],er);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.
+    reply.map(i=>String(i).replace(/ \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(Xs))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=
+    o.flatMap(({id:i,name:a})=>{let d=r.find(([,l])=>l===a)?.slice(2),c=this.changeOf(a,d,e.hashesOf(i));return c?{name:a,change:c}:[]})}changeOf(e,n,r){if(!n)return"\
+    was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0){if(n.includes("\
+    off"))return"is disabled";if(!r.some(o=>n.includes(`#${o}`)))return"has another password";if(!/\+@write|-@write( -\S+)* \+/.test(s))return s===this.firstPermissions.
+    get(e)?void 0:"has other permissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ae(nn(this.context,this.context.settings.
+    local,"test-write")),n=await e.request(TA,er);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){
+    if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.
+    history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():
+    {reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),[n]=e?.kind===
+    "reply"?ao(Wt(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Hh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
     JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Vh(t,e,n){
     let{master:r,sentinel:s,isChangingMaster:o}=t,i=_A(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
     d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
@@ -4902,10 +4902,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-c
-  name: shard-c-agent-91f95c00
+  name: shard-c-agent-db47d53e
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 7d1bc571, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program f1a7996d, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -5868,23 +5868,23 @@ data:
     latest,s=this.baselines.findLast(i=>n-i.at>=Bh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?Pm(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
     fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var IA=500,er=1500,TA=["SET",it,"","XX"],Fi=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new Di;refusal;changedUsers=[];runtimeChanges;rejected=new as;run;firstPermissions=new Map;readings=new Q(
     Gc);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
-    new as),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.refreshing||e-this.refreshedAt<
-    IA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),this.refreshing)}get link(){
-    return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ih],er);if(e?.kind!=="reply")return;let n=X(String(e.reply)),r=Th(
-    n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(n)])}async readRejections(e){
-    let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){let{link:e,context:n}=this,
-    {run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Wh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.message}`))}}async readUsers(){
-    let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],er);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.reply.map(i=>String(i).replace(
-    / \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(Xs))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=o.flatMap(({id:i,name:a})=>{
-    let d=r.find(([,l])=>l===a)?.slice(2),c=this.changeOf(a,d,e.hashesOf(i));return c?{name:a,change:c}:[]})}changeOf(e,n,r){if(!n)return"was deleted";let s=n.filter(
-    o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0){if(n.includes("off"))return"is disabled";if(!r.
-    some(o=>n.includes(`#${o}`)))return"has another password";if(!/\+@write|-@write( -\S+)* \+/.test(s))return s===this.firstPermissions.get(e)?void 0:"has other pe\
-    rmissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ae(nn(this.context,this.context.settings.local,"test-write")),
-    n=await e.request(TA,er);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){if(e.kind==="silent")
-    return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.history.
-    status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():{reason:/^[A-Z]+(?= )/.
-    exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),[n]=e?.kind==="reply"?ao(Wt(String(
-    e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Hh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    new as,this.firstPermissions.clear()),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.
+    refreshing||e-this.refreshedAt<IA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),
+    this.refreshing)}get link(){return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ih],er);if(e?.kind!=="reply")return;
+    let n=X(String(e.reply)),r=Th(n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(
+    n)])}async readRejections(e){let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){
+    let{link:e,context:n}=this,{run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Wh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.
+    message}`))}}async readUsers(){let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],er);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.
+    reply.map(i=>String(i).replace(/ \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(Xs))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=
+    o.flatMap(({id:i,name:a})=>{let d=r.find(([,l])=>l===a)?.slice(2),c=this.changeOf(a,d,e.hashesOf(i));return c?{name:a,change:c}:[]})}changeOf(e,n,r){if(!n)return"\
+    was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0){if(n.includes("\
+    off"))return"is disabled";if(!r.some(o=>n.includes(`#${o}`)))return"has another password";if(!/\+@write|-@write( -\S+)* \+/.test(s))return s===this.firstPermissions.
+    get(e)?void 0:"has other permissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ae(nn(this.context,this.context.settings.
+    local,"test-write")),n=await e.request(TA,er);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){
+    if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.
+    history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():
+    {reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),[n]=e?.kind===
+    "reply"?ao(Wt(String(e.reply))):[];return{reason:"MaxClients",message:n?`${n.connections} of them come from ${n.host}.`:""}}};function Hh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
     JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Vh(t,e,n){
     let{master:r,sentinel:s,isChangingMaster:o}=t,i=_A(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
     d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
