@@ -14,7 +14,8 @@ import { freshInfo, isSilent, reportedMaster } from '../../state/views.js';
 import type { ElectionReason } from './detection.js';
 import { detectFailure, isConsideredUp, type Trigger } from './detection.js';
 import { isPromotionRequested } from './forced-promotion.js';
-import { type Promised, type Selection, selectMaster } from './selection.js';
+import { selectMaster } from './selection.js';
+import type { Promised, Selection } from './tally.js';
 
 /** Each agent waits this much longer than the one before it, so that usually only one starts an election. */
 const TURN_MS = 300;

@@ -2,61 +2,31 @@ import { isRestoring } from '../../../../contract/receiving.js';
 import { hasSickDisk, hasSlowDisk } from '../../health/decide/disk-health.js';
 import { forkOffset } from '../../protocol/ancestry.js';
 import { FIRST_EPOCH } from '../../protocol/local-position.js';
-import { isMajority, sizesInForce } from '../../protocol/membership.js';
+import { sizesInForce } from '../../protocol/membership.js';
 import { compareFiles, type Position, type ReceivedPosition } from '../../protocol/position.js';
 import { isElectable } from '../../protocol/rules.js';
-import type { Choice, Term } from '../../protocol/state.js';
+import type { Term } from '../../protocol/state.js';
 import { withLastWrites } from '../../replication/decide/replication-hints.js';
-import type { AgentReport, ObservedState, ServerCondition } from '../../state/observed-state.js';
-import { hasReplicated } from '../../state/position.js';
-import {
-  addressOf,
-  isWritable,
-  MANUAL_PROMOTION,
-  nameServers,
-  peerReports,
-  recentReport,
-} from '../../state/reports.js';
-import { freshInfo, freshView, isOpaque, isSilent, REPLY_MAX_AGE_MS } from '../../state/views.js';
-import { isConsideredUp } from './detection.js';
+import type { AgentReport, ObservedState } from '../../state/observed-state.js';
+import { isWritable, MANUAL_PROMOTION, nameServers } from '../../state/reports.js';
+import { selectBestEffort } from './best-effort.js';
 import { chosenByOperator, mayForce } from './forced-promotion.js';
-import { isIntactLastMaster, protectsData, whyWaitAfterOutage, withTimeout } from './full-outage.js';
+import { whyWaitAfterOutage } from './full-outage.js';
+import {
+  choiceOf,
+  conditionOf,
+  type Promised,
+  reportOf,
+  type Selection,
+  type SelectionInput,
+  type Tally,
+  waitFor,
+  waitForSalvage,
+  wasInSync,
+} from './tally.js';
 
 /** How long an election waits for the promise of a running server whose agent is reachable. */
 const PROMISE_WAIT_MS = 2000;
-/** How long an election that may lose data waits for a server that does not reply at all. */
-const SILENT_SERVER_WAIT_MS = 3000;
-
-export type Promised = AgentReport & { readonly position: Position };
-
-export interface SelectionInput {
-  readonly promises: readonly Promised[];
-  /** This agent's own report. */
-  readonly own: AgentReport;
-  /** The server to choose among equally up-to-date ones. */
-  readonly preferred?: number;
-  /** See `Ballot.suspects`. */
-  readonly suspects?: readonly number[];
-  /** The servers that promised much sooner than the others. They win a tie, because a slow server is a poor master. */
-  readonly prompt?: readonly number[];
-  /** The time since which the servers have been sealed. */
-  readonly since: number;
-}
-
-/** The promises so far, of which at least one is from a candidate. */
-interface Tally extends SelectionInput {
-  /** The candidates, best first. */
-  readonly ranked: readonly Promised[];
-  readonly best: Promised;
-  /** The servers that have not promised. */
-  readonly missing: readonly number[];
-  /** The missing servers that the election has not passed over. */
-  readonly expected: readonly number[];
-  readonly lastTerm: Term;
-}
-
-/** A choice, or the reason why the election must wait. */
-export type Selection = { readonly choice: Choice; readonly isCertain: boolean } | { readonly waitsFor: string };
 
 /**
  * Chooses the master among the servers that have promised. `strict` and `durable` choose a server only if it provably
@@ -120,45 +90,6 @@ function selectWithProof({ ranked, promises, best, missing }: Tally): Selection 
   return proven ? { choice: choiceOf(proven), isCertain: true } : waitForProof(promises, best, missing);
 }
 
-/** Chooses the best candidate, unless a server that has not promised is worth waiting for. */
-function selectBestEffort(observed: ObservedState, tally: Tally): Selection {
-  const { best, promises, own, expected, lastTerm, since } = tally;
-  const selection = { choice: choiceOf(best), isCertain: isElectable(best, promises) };
-  const newer = serversWithLaterTerm(observed, tally);
-  if (newer.length > 0) return { waitsFor: withTimeout(observed, `${nameServers(newer)} may have newer data`) };
-  if (selection.isCertain && wasInSync(best)) return selection;
-  const isLoading = (ordinal: number) => !wasInSync(best) && conditionOf(observed, own, ordinal) === 'loading';
-  const rivals = expected.filter((one) => isLoading(one) || mayBeAhead(observed, one, best, lastTerm.master, since));
-  return rivals.length > 0 ? waitFor(rivals) : (whyNotBest(observed, tally) ?? selection);
-}
-
-/**
- * Returns the missing servers that may have the writes of a term which every candidate has missed.
- *
- * Invariant: a volume's record of a later term outranks both the Sentinels and a running server, because either may have
- * been partitioned or stopped during that term.
- */
-function serversWithLaterTerm(observed: ObservedState, tally: Tally): readonly number[] {
-  const { own, best, ranked, promises, missing, expected, since } = tally;
-  const hasTimedOut = observed.now - since >= observed.plan.whenAbandonedAfter;
-  if (hasTimedOut || !protectsData(observed) || best.position.epoch === 0) return [];
-  // A new volume has only guessed its term, so its promise proves nothing here.
-  const hasJoined = ({ term }: AgentReport) => term.master !== undefined;
-  if (wasInSync(best) && isElectable(best, promises.filter(hasJoined))) return [];
-
-  // A snapshot that has lost to older data lacks the writes of its own term.
-  const isLaterSnapshot = ({ term, position }: Promised) =>
-    term.isWritable && position.isSnapshot && position.epoch > best.position.epoch;
-  if (ranked.some(isLaterSnapshot)) return missing;
-  // A read-only term may not have received any data, so it is enough to have joined that term.
-  const epochOf = ({ term, position }: Promised) => (term.isWritable || position.epoch === 0 ? position : term).epoch;
-  const newest = Math.max(...ranked.map(epochOf));
-  const later = [own, ...peerReports(observed)].filter((report) => hasJoined(report) && report.term.epoch > newest);
-  if (later.some(({ term }) => term.epoch > best.term.epoch)) return missing;
-  // A server that has joined the last term is only a lagging replica, and does not wait for a lost node.
-  return expected.filter((ordinal) => later.some((report) => report === reportOf(observed, own, ordinal)));
-}
-
 /** Returns the reason to wait if a reachable agent is about to promise. */
 function waitForPromises(observed: ObservedState, tally: Tally): Selection | undefined {
   const { best, own, missing, expected, lastTerm, since } = tally;
@@ -171,15 +102,6 @@ function waitForPromises(observed: ObservedState, tally: Tally): Selection | und
   // The Sentinels of a new topology start with server 0 as master.
   const awaitsFirst = lastTerm.epoch === 0 && missing.includes(0) && conditionOf(observed, own, 0) !== undefined;
   return awaitsFirst ? waitFor([0]) : undefined;
-}
-
-/** Returns the report of this agent, or of another agent that is reachable. */
-function reportOf(observed: ObservedState, own: AgentReport, ordinal: number | undefined): AgentReport | undefined {
-  return ordinal === own.ordinal ? own : recentReport(observed, ordinal);
-}
-
-function conditionOf(observed: ObservedState, own: AgentReport, ordinal: number): ServerCondition | undefined {
-  return reportOf(observed, own, ordinal)?.server;
 }
 
 function selectRequested(
@@ -247,124 +169,12 @@ function lostMaster(observed: ObservedState, term: Term, since: number): number 
   return (observed.agents.get(master)?.receivedAt ?? 0) < since ? master : undefined;
 }
 
-/** Whether a server that has not promised may be a better master than `best`. */
-function mayBeAhead(
-  observed: ObservedState,
-  ordinal: number,
-  best: Promised,
-  lastMaster: number | undefined,
-  since: number,
-): boolean {
-  const { now } = observed;
-  const address = addressOf(observed, ordinal);
-  const seen = observed.servers.get(address ?? '');
-  const info = freshInfo(seen, Math.max(since, now - REPLY_MAX_AGE_MS));
-  const isLive = wasInSync(best);
-  const { isSnapshot, estimate = 0 } = best.position;
-  const hasMore = info !== undefined && hasReplicated(info) && info.offset > estimate;
-  // Even a replica that no Sentinel may promote is worth waiting for, because a snapshot can be hours older.
-  if (isSnapshot && hasMore && protectsData(observed)) return true;
-  if (info)
-    return (
-      info.role === 'master' ||
-      (info.priority > 0 && (!isLive || (isWritable(observed) && info.offset > (best.position.stream?.offset ?? 0))))
-    );
-  if (!seen || (isLive && ordinal === lastMaster)) return false;
-  if (seen.askedAt >= since && !isSilent(seen, now)) return isOpaque(seen) && !isLive;
-  // The silence may be this pod's own isolation, during which the other servers have elected a master.
-  return now - since < SILENT_SERVER_WAIT_MS || isConsideredUp(observed, address, since);
-}
-
-/** Returns why the most up-to-date server cannot be chosen without proof, or undefined if it can. */
-function whyNotBest(observed: ObservedState, { promises, since, best, missing }: Tally): Selection | undefined {
-  const { plan, now } = observed;
-  const hasMajority = isMajority(
-    promises.map(({ ordinal }) => ordinal),
-    plan.servers.length,
-  );
-  // A read-only topology has no Sentinels, so only a majority of promises makes the choice unique.
-  if (!hasMajority && (plan.strict || !isWritable(observed))) return waitFor(missing);
-  if (!isWritable(observed)) return undefined;
-  if (wasInSync(best) || promises.every(({ position }) => position.maxEpoch === 0)) return undefined;
-  const unreadable = waitForSalvage(promises, best, missing);
-  if (unreadable) return unreadable;
-  if (hasUnrankedRival(promises, best)) return { waitsFor: UNRANKED };
-  if (best.position.epoch > 0) return hasMajority || isIntactLastMaster(observed, best) ? undefined : waitFor(missing);
-  if (plan.whenEmpty !== 'start') {
-    const remedy =
-      missing.length > 0
-        ? `Waiting for ${nameServers(missing)}`
-        : 'All servers are empty. Restore a backup, or run cdkrs recover to start without data';
-    return { waitsFor: `no reachable server has data. ${remedy}. ${MANUAL_PROMOTION}` };
-  }
-  const hidden = missing.filter((ordinal) => isHidden(observed, ordinal));
-  if (hidden.length > 0) return waitFor(hidden);
-  if (missing.length === 0 || now - since >= plan.whenEmptyAfter) return undefined;
-  return { waitsFor: `no reachable server has data. An empty master starts after ${plan.whenEmptyAfter / 1000} s` };
-}
-
-const UNRANKED =
-  "the data files have lost their ends, so their positions cannot be read. See the runbook 'A damaged data file'";
-
-/** Each server rewrites its AOF at another time, so the size of a file without a mark is not comparable. */
-function hasUnrankedRival(promises: readonly Promised[], { position: best }: Promised): boolean {
-  const others = promises.map(({ position }) => position).filter((other) => other !== best && other.epoch > 0);
-  return (
-    best.repair === 'shortened' && others.some(({ file, repair }) => !best.file || (!file && repair === 'shortened'))
-  );
-}
-
-/** Whether a server is silent although its pod's Sentinel replies. That server is probably running, and has its data. */
-function isHidden({ plan, now, servers, sentinels }: ObservedState, ordinal: number): boolean {
-  const sentinel = plan.hasSentinel ? sentinels.get(plan.sentinels[ordinal] ?? '') : undefined;
-  const isPodUp = freshView(sentinel, now - REPLY_MAX_AGE_MS) !== undefined;
-  return isPodUp && isSilent(servers.get(plan.servers[ordinal] ?? ''), now);
-}
-
-/** Whether the server is running with data that has been current: it has synced since its start or its last demotion. */
-function wasInSync({ position, term }: Promised): boolean {
-  return position.stream !== undefined && !(position.wasMaster && position.epoch < term.epoch);
-}
-
-/** Returns the reason to wait if a server's unreadable files may hold data that `best` lacks. */
-function waitForSalvage(
-  promises: readonly Promised[],
-  { position: best }: Promised,
-  missing: readonly number[],
-): Selection | undefined {
-  const endsLater = ({ ordinal, term, position: { file, estimate = 0 } }: Promised) => {
-    if (!file) return best.estimate !== undefined && estimate > best.estimate;
-    // Only a master's marks count, because it can encode the commands after a mark differently from its replicas.
-    const end = term.master === ordinal ? { ...file, bytes: 0 } : file;
-    return !(best.file && compareFiles(best.file, end) >= 0);
-  };
-  const hasAllWritesOf = ({ position }: Promised) =>
-    best.wasMaster && best.repair !== 'shortened' && best.epoch >= position.maxEpoch;
-  const isAhead = (promised: Promised) => best.epoch === 0 || (!hasAllWritesOf(promised) && endsLater(promised));
-  const ahead = promises.filter((promised) => promised.position.isUnreadable && isAhead(promised));
-  if (ahead.length === 0) return undefined;
-  const servers = nameServers(ahead.map(({ ordinal }) => ordinal).sort());
-  const cause = missing.length > 0 ? ` Waiting for ${nameServers(missing)}.` : '';
-  return {
-    waitsFor: `the data files of ${servers} cannot be read, and no reachable server has their data.${cause} See the runbook 'A damaged data file'`,
-  };
-}
-
 function waitForProof(promises: readonly Promised[], best: Promised, missing: readonly number[]): Selection {
   const unreadable = waitForSalvage(promises, best, missing);
   if (unreadable) return unreadable;
   const cause =
     missing.length > 0 ? `Waiting for ${nameServers(missing)}` : 'Data has been lost on at least one server';
   return { waitsFor: `no reachable server provably has every confirmed write. ${cause}. ${MANUAL_PROMOTION}` };
-}
-
-function waitFor(ordinals: readonly number[]): Selection {
-  if (ordinals.length === 0) return { waitsFor: 'no server can load its data files' };
-  return { waitsFor: `the election is waiting for ${nameServers(ordinals)}, which may have the newest data` };
-}
-
-function choiceOf({ ordinal, position }: Promised): Choice {
-  return { master: ordinal, position };
 }
 
 /** Returns a positive number if `one` is the better master. The lowest ordinal wins a tie, because a rolling update replaces it last. */
