@@ -47,7 +47,14 @@ export interface CopySummary {
   /** The last epoch in which a master was chosen by force. */
   readonly forcedIn?: number;
   /** The replication ID and offset. For files that were received, `since` is the Unix time in ms of their first sync. */
-  readonly stream?: { readonly id: string; readonly offset: number; readonly since?: number };
+  readonly stream?: {
+    readonly id: string;
+    readonly offset: number;
+    readonly since?: number;
+    readonly bounds?: OffsetBounds;
+  };
+  /** The end of a standby's files, by the marks that it has received from the active site. */
+  readonly sourceMark?: CopyPosition;
   /** Whether the server has kept running since it got the data, so that `stream` is exact. */
   readonly isLive?: boolean;
   /** The offset in the last mark of the append-only file, and the number of bytes after that mark. For a snapshot, its offset. */
@@ -65,8 +72,17 @@ export interface CopySummary {
   readonly damage?: 'end' | 'inside';
   /** The estimated size of the writes in the parts that cannot be salvaged, in bytes. Undefined if it is unknown. */
   readonly unreadableBytes?: number;
+  /** Whether the damage is limited to the snapshot or the base file, so that no deletion is lost. */
+  readonly hasAllCommands?: boolean;
   /** One line for each part that is missing or altered. */
   readonly findings: readonly string[];
+}
+
+/** The proven range of a replication offset that is only an estimate. */
+export interface OffsetBounds {
+  readonly min: number;
+  /** Undefined if there is no upper bound. */
+  readonly max?: number;
 }
 
 /** The end of a copy: the epoch and offset in its last mark, and the number of bytes after that mark. */

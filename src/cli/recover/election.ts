@@ -2,8 +2,10 @@
 
 import type { CopySummary, ElectedData, ElectionResult } from '../../contract/recovery.js';
 import { ordinalOf, runInAgent } from '../status/agents.js';
-import { bestPod, describePods, missingPods, type SurveyedPod, whyUnranked } from './ranking.js';
+import { missingPods, type SurveyedPod } from './copies.js';
+import { bestPod, whyUnranked } from './ranking.js';
 import { NO_TIMEOUT, type VolumeSurvey } from './survey.js';
+import { describePods } from './table.js';
 
 interface Announced extends Pick<CopySummary, 'keys' | 'stream' | 'isLive'> {
   /** Whether the data is a kept copy, which a server loads only in a forced election. */

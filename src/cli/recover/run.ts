@@ -5,9 +5,11 @@ import { confirm, requireConfirmable } from '../shared/confirm.js';
 import { targetOf } from '../shared/target.js';
 import { print, printJson } from '../shared/terminal.js';
 import { runInAgent } from '../status/agents.js';
+import { missingPods, type SurveyedPod } from './copies.js';
 import { type Candidate, candidateOf, elect } from './election.js';
-import { bestPod, describePods, missingPods, type SurveyedPod, whyUnranked } from './ranking.js';
+import { bestPod, whyUnranked } from './ranking.js';
 import { countKeys, NO_TIMEOUT, surveyVolumes, type VolumeSurvey } from './survey.js';
+import { describePods } from './table.js';
 
 type RecoverOptions = OptionsOf<typeof recoverCommand>;
 

@@ -9,8 +9,8 @@ import { keysIn } from '../../redis/info.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { Target } from '../shared/target.js';
 import { observeRunning, runInAgent } from '../status/agents.js';
+import type { SurveyedPod } from './copies.js';
 import limitMemoryScript from './limit-memory.sh';
-import type { SurveyedPod } from './ranking.js';
 
 /** The time to read or load a volume depends on the amount of data. */
 export const NO_TIMEOUT = { timeout: Number.POSITIVE_INFINITY };
@@ -65,10 +65,12 @@ export async function surveyVolumes(
 }
 
 async function withLaterWrites({ kubectl, pods, flags }: VolumeSurvey, pod: SurveyedPod): Promise<SurveyedPod> {
-  const { damage, mark } = pod.volume?.data ?? {};
-  const others = pods.filter((other) => other !== pod && other.volume?.data);
-  if (damage !== 'inside' || !mark || others.length === 0) return pod;
-  const step = ['recover', 'count-writes', JSON.stringify(others.map(endOf)), ...flags];
+  const { damage, mark, sourceMark } = pod.volume?.data ?? {};
+  // A standby's files have only the active site's marks, whose epochs are not those of this topology.
+  const endFor = (other: SurveyedPod) => (sourceMark ? other.volume?.data?.sourceMark : endOf(other));
+  const others = pods.filter((other) => other !== pod && other.volume?.data && endFor(other));
+  if (damage !== 'inside' || !(mark ?? sourceMark) || others.length === 0) return pod;
+  const step = ['recover', 'count-writes', JSON.stringify(others.map(endFor)), ...flags];
   try {
     const counts = await runInAgent<LaterWrites[]>(kubectl, pod.name, step, NO_TIMEOUT);
     return { ...pod, laterWrites: Object.fromEntries(others.map(({ name }, index) => [name, counts[index]])) };

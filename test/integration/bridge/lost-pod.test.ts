@@ -1,8 +1,11 @@
 // @module-tag long
+import { readFileSync, writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { headOf } from '../../support/feeder-client.js';
 import { keyCounts } from '../topology/support/receiving.js';
+import { onVolume, untilMarked } from '../topology/support/volume.js';
 import { SOON, startSites } from './sites.js';
 
 const TIMEOUT = { timeout: 300_000 };
@@ -85,19 +88,38 @@ it.for(PROFILES)('a forced promotion of a restarted %s site keeps its newest dat
   expect(await keyCounts(rehearsal)).toEqual([2000, 2000, 2000]);
 });
 
-it('a forced promotion prefers a newer server that has missed the election of the head', TIMEOUT, async () => {
-  const [east, west] = await startSites({}, { environment: { WHEN_ABANDONED_AFTER: '1' } });
-  const { rehearsal } = west;
-  const behind = ['cache-1', 'cache-2'];
-  await Promise.all(behind.map((pod) => rehearsal.crashPod(pod)));
-  await east.onMaster('SET', 'second', 'value');
-  await expect.poll(() => rehearsal.view.redis('cache-0', 'GET', 'second'), SOON).toBe('value');
-  await Promise.all([east.crash(), west.crash()]);
-  rehearsal.start(behind);
-  expect(await headOf(rehearsal)).toBeOneOf(behind);
-  rehearsal.start(['cache-0']);
-  west.startBridge();
-  await expect.poll(() => keyCounts(rehearsal), SOON).toEqual([2, 1, 1]);
-  await west.send({ command: 'force-promote' });
-  expect(await west.onMaster('GET', 'second')).toBe('value');
-});
+it.for([
+  ['one small write', 0],
+  ['one small write that follows many Pub/Sub messages', 100_000],
+] as const)(
+  'a forced promotion prefers a server that has missed the election of the head, and leads by %s',
+  TIMEOUT,
+  async ([, messageBytes]) => {
+    const [east, west] = await startSites({}, { environment: { WHEN_ABANDONED_AFTER: '1' } });
+    const { rehearsal } = west;
+    const behind = ['cache-1', 'cache-2'];
+    await east.onMaster('SET', 'first', 'value');
+    await untilMarked(rehearsal);
+    // The note is not flushed, so a power failure can leave an earlier one.
+    const notePath = onVolume(rehearsal, 'cache-0', 'redis.received');
+    await expect.poll(() => readFileSync(notePath, 'utf8'), SOON).toContain('offset');
+    const note = readFileSync(notePath);
+    if (messageBytes > 0) {
+      await east.onMaster('PUBLISH', 'news', 'x'.repeat(messageBytes));
+      await sleep(2500); // Wait until the agents have noted the offset.
+    }
+    const keys = Number(await east.onMaster('DBSIZE'));
+    await Promise.all(behind.map((pod) => rehearsal.crashPod(pod)));
+    await east.onMaster('SET', 'second', 'value');
+    await expect.poll(() => rehearsal.view.redis('cache-0', 'GET', 'second'), SOON).toBe('value');
+    await Promise.all([east.crash(), west.crash()]);
+    writeFileSync(notePath, note);
+    rehearsal.start(behind);
+    expect(await headOf(rehearsal)).toBeOneOf(behind);
+    rehearsal.start(['cache-0']);
+    west.startBridge();
+    await expect.poll(() => keyCounts(rehearsal), SOON).toEqual([keys + 1, keys, keys]);
+    await west.send({ command: 'force-promote' });
+    expect(await west.onMaster('GET', 'second')).toBe('value');
+  },
+);

@@ -44,6 +44,7 @@ it("recover ranks a restarted migration's target, and makes it writable with the
   await source.ask('SET', 'c', '3');
   await expect.poll(() => rehearsal.view.redis('cache-2', 'DBSIZE'), SOON).toBe(3);
   migration.stop();
+  await sleep(2000); // The head must note its position even without its source.
   await crashAll(rehearsal);
   rehearsal.start();
   await untilPhase(rehearsal, 'receiving');

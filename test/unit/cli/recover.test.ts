@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { compareResult } from '../../../src/cli/recover/election.js';
-import { bestPod, describePods, whyUnranked } from '../../../src/cli/recover/ranking.js';
+import { bestPod, whyUnranked } from '../../../src/cli/recover/ranking.js';
+import { describePods } from '../../../src/cli/recover/table.js';
 import type { CopySummary, LaterWrites } from '../../../src/contract/recovery.js';
 
 type Copy = Partial<CopySummary> & { readonly counted?: LaterWrites };
@@ -12,6 +13,14 @@ const at = (offset: number, keys: number, more: Partial<CopySummary> = {}) => ({
 });
 
 const received = (id: string, offset: number, since: number, keys: number) => ({ stream: { id, offset, since }, keys });
+
+/** A file that has grown since its offset `noted` was recorded, so that `offset` is only an estimate. */
+const grown = (noted: number, offset: number, keys: number) => ({
+  stream: { id: 'a', offset, since: 1, bounds: { min: noted } },
+  keys,
+});
+
+const sourceMark = (offset: number, bytes: number) => ({ sourceMark: { epoch: 1, offset, bytes } });
 
 const damaged = (unreadableBytes: number) => ({ damage: 'inside', unreadableBytes }) as const;
 
@@ -56,12 +65,58 @@ it.each<[string, Copy[], string | undefined]>([
     [at(1, 9), ahead(at(9000, 5, damaged(4096)), 300, false)],
     undefined,
   ],
-  ['a damaged snapshot whose additional keys outweigh its damage', [at(1, 1000), at(9e5, 2996, damaged(192))], '1'],
+  [
+    'a damaged snapshot whose additional keys outweigh its damage',
+    [at(1, 1000), at(9e5, 2996, { ...damaged(192), hasAllCommands: true })],
+    '1',
+  ],
+  [
+    'nothing if the additional keys may be those of an undone deletion',
+    [at(1, 9), at(9e5, 9000, damaged(4096))],
+    undefined,
+  ],
+  [
+    'nothing if the later writes cannot explain the additional keys',
+    [at(1, 9), ahead(at(9e5, 9000, damaged(4096)), 8000)],
+    undefined,
+  ],
+  ['nothing if the smaller gap has undone a deletion', [at(9, 5, damaged(4096)), at(9, 9000, damaged(32))], undefined],
+  [
+    'nothing if a torn file may be empty because of a deletion',
+    [at(1, 9000), at(900, 0, { damage: 'end' })],
+    undefined,
+  ],
+  [
+    'a damaged copy whose later writes explain its additional keys',
+    [at(1, 9), ahead(at(9e5, 1009, damaged(4096)), 40_000)],
+    '1',
+  ],
   ['an intact copy if a gap has only undone a deletion', [at(900, 9000, damaged(4096)), at(1, 9)], '1'],
   ['nothing if only the offset outweighs the damage', [at(1, 9), at(9000, 5, damaged(4096))], undefined],
   [
-    'a damaged received file that is far ahead',
+    'nothing if only the offset of a damaged received file is far ahead',
     [received('a', 1, 1, 9), { ...received('a', 9000, 1, 5), ...damaged(4096) }],
+    undefined,
+  ],
+  [
+    'a damaged received file whose counted writes outweigh its damage',
+    [received('a', 1, 1, 9), ahead({ ...received('a', 9000, 1, 5), ...damaged(4096) }, 8000)],
+    '1',
+  ],
+  ['nothing if only estimates order two received files', [grown(100, 136, 2), grown(400, 410, 1)], undefined],
+  ['nothing if a received file may have grown past another', [grown(100, 136, 2), received('a', 400, 1, 1)], undefined],
+  [
+    'nothing if a received file may have grown past a running server',
+    [grown(100, 136, 2), { stream: { id: 'a', offset: 400 }, isLive: true, keys: 1 }],
+    undefined,
+  ],
+  ['a received file that has grown from the end of another', [received('a', 400, 1, 9), grown(400, 436, 5)], '1'],
+  [
+    "the received file with more writes after the active site's mark, despite its lower estimate",
+    [
+      { ...grown(400, 410, 1), ...sourceMark(50, 40) },
+      { ...grown(100, 136, 2), ...sourceMark(50, 76) },
+    ],
     '1',
   ],
   ['an older copy with fewer keys if the damaged one lacks more', [at(500, 1000, damaged(4096)), at(1, 10)], '1'],

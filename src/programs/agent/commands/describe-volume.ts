@@ -19,6 +19,7 @@ import { keptSource } from '../storage/kept-copies.js';
 import { prepareKeyCount } from '../storage/key-count.js';
 import { readReceivedNote, receivedPosition } from '../storage/received-note.js';
 import { planSalvage, type SalvagePlan } from '../storage/salvage-plan.js';
+import { lastSourceMark, sourceMarkId } from '../storage/source-marks.js';
 import { DataDirectory } from '../storage/volume.js';
 
 /** The multiple of its used memory that is left to a running server, for fragmentation and new writes. */
@@ -74,7 +75,8 @@ export async function describeVolume(
   options: ReadOptions,
 ): Promise<VolumeSummary> {
   const { known, own, peers, isWritable } = agent;
-  const copy = describeMemory(settings, agent) ?? (await describeFiles(settings, agent, options));
+  const live = describeMemory(settings, agent);
+  const copy = live ? await withSourceMark(settings, live) : await describeFiles(settings, agent, options);
   const data = copy?.epoch ? { ...copy, lineage: known.epochRecord?.term.lineage } : undefined;
   const folder = join(settings.dataDir, 'redis');
   const kept = (await keptCopies(folder)).map(async ({ name }) => ({ name, bytes: await sizeOf(folder, [name]) }));
@@ -99,6 +101,13 @@ function describeMemory({ ordinal }: AgentSettings, { known, own, info }: LocalA
   return { epoch, stream, isLive: true, mark: file?.epoch === epoch ? file : undefined, keys: info.keys, findings: [] };
 }
 
+/** Adds the end of a running standby server's files, so that they can be compared with those of a restarted server. */
+async function withSourceMark({ dataDir }: AgentSettings, copy: CopySummary): Promise<CopySummary> {
+  // A rewrite can delete a file during the scan. The comparison then needs another proof.
+  const sourceMark = await lastSourceMark(dataDir, await newestSource(dataDir)).catch(() => undefined);
+  return { ...copy, sourceMark };
+}
+
 async function describeFiles(
   settings: AgentSettings,
   { known: { epochRecord: record }, own, info }: LocalAgent,
@@ -119,7 +128,8 @@ async function describeFiles(
   const hasLostEnd = data.repair === 'shortened' && data.fault === undefined;
   return {
     epoch: received?.epoch ?? file?.epoch ?? assumedEpoch,
-    stream: received && { id: received.id, offset: received.offset, since: received.since },
+    stream: received && { id: received.id, offset: received.offset, since: received.since, bounds: received.bounds },
+    sourceMark: received && (await lastSourceMark(settings.dataDir, source)),
     mark: received ? undefined : (file ?? (snapshotOffset > 0 ? { offset: snapshotOffset, bytes: 0 } : undefined)),
     idleFrom: plan.idleFrom,
     incarnation: readIncarnation(settings.dataDir)?.id,
@@ -128,6 +138,7 @@ async function describeFiles(
     lastWrite: data.repair ? undefined : await lastChangeOf(source),
     damage: isDamaged ? 'inside' : data.repair && 'end',
     unreadableBytes: plan.unreadableBytes,
+    hasAllCommands: plan.hasAllCommands,
     findings: [...(hasLostEnd ? ['MISSING: the writes at the end of a file.'] : []), ...findingsOf(plan)],
   };
 }
@@ -152,10 +163,9 @@ async function readFiles({ dataDir, persistent, snapshots }: AgentSettings, { st
   return source && { data, source, plan: await planSalvage(source, markIdOf(dataDir), stopsAtDamage) };
 }
 
-/** Returns the ID in the marks of a volume's files. A standby writes no marks, but receives those of the active site. */
+/** Returns the ID in the marks of a volume's files. */
 function markIdOf(dataDir: string): string | undefined {
-  const { id, writer } = readIncarnation(dataDir) ?? {};
-  return writer?.role === 'standby' && !writer.migration ? writer.follows : id;
+  return sourceMarkId(dataDir) ?? readIncarnation(dataDir)?.id;
 }
 
 /** Returns the readable parts of the server's data, or of a kept copy. */

@@ -1,5 +1,7 @@
 // How up to date a server is, and when one server provably has every write that another has confirmed.
 
+import type { OffsetBounds } from '../../../contract/recovery.js';
+
 /** A point in an append-only file (AOF): the epoch and offset in the file's last mark, and the bytes after that mark. */
 export interface FilePosition {
   readonly epoch: number;
@@ -26,6 +28,10 @@ export interface ReceivedPosition {
   readonly offset: number;
   /** The time at which the server first had this ID, in ms since 1970. It orders the sources of one head. */
   readonly since: number;
+  /** The range of the true offset. Undefined if `offset` is exact. */
+  readonly bounds?: OffsetBounds;
+  /** The end of a standby's files by the active site's marks. Unlike `offset`, it is comparable to the byte. */
+  readonly sourceMark?: FilePosition;
 }
 
 /**

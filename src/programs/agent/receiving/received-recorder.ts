@@ -19,9 +19,11 @@ export class ReceivedRecorder {
     const { observed } = this.context;
     const info = runningInfo(observed);
     if (!persistent || snapshots || this.isWriting || !info?.isOnDisk) return;
-    if (!(term.isWritable ? isLeading || hasCaughtUp : info.linkUp)) return;
     const source = `${term.epoch} ${info.replicationId}`;
     const last = this.last?.source === source ? this.last : undefined;
+    // A note from after the loss of the source has the exact end of the data.
+    const hasKeptData = last !== undefined && info.streamOffset !== undefined && !info.loading && !info.syncing;
+    if (!(term.isWritable ? isLeading || hasCaughtUp : info.linkUp || hasKeptData)) return;
     if (last && (observed.now - last.at < NOTE_INTERVAL_MS || (term.isWritable && last.isDone))) return;
     const attempt = { source, at: observed.now, isDone: false };
     this.last = attempt;

@@ -1,5 +1,5 @@
 // A read-only topology cannot write marks. Each agent instead notes the replication offset at which its server's AOF had a
-// certain size. After a restart, the growth of the AOF since that note gives the position of the data.
+// certain size. After a restart, the growth of the AOF since that note gives an estimate of the data's position.
 
 import { constants } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -12,7 +12,7 @@ const NOTE_FILE = 'redis.received';
 /** The note is overwritten in place, and a disk writes one sector either completely or not at all. */
 const NOTE_BYTES = 512;
 
-export interface ReceivedNote extends ReceivedPosition {
+export interface ReceivedNote extends Omit<ReceivedPosition, 'bounds' | 'sourceMark'> {
   /** The name of the AOF's base file, and the size of all its files in bytes, at the time of `offset`. */
   readonly base: string;
   readonly size: number;
@@ -43,7 +43,10 @@ export async function receivedPosition(dataDir: string, files: CheckedData): Pro
   const note = readReceivedNote(dataDir);
   if (!note || !files.base || files.increments.length === 0) return undefined;
   const { base, size, ...position } = note;
-  if (basename(files.base) !== base) return position;
+  if (basename(files.base) !== base) return { ...position, bounds: { min: position.offset } };
   const currentSize = files.increments.reduce((sum, { end }) => sum + end, (await disk.stat(files.base)).size);
-  return { ...position, offset: position.offset + currentSize - size };
+  if (currentSize === size) return position;
+  // The offset also grows with Pub/Sub messages, which are not in the AOF, and the AOF has entries of its own.
+  const bounds = currentSize > size ? { min: position.offset } : { min: 0, max: position.offset };
+  return { ...position, offset: position.offset + currentSize - size, bounds };
 }

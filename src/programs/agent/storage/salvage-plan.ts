@@ -29,7 +29,9 @@ interface SalvagedFile {
 }
 
 /** The readable parts of damaged data files. */
-export interface SalvagePlan extends Pick<SalvagedFile, 'report' | 'unreadableBytes'>, Pick<CopySummary, 'idleFrom'> {
+export interface SalvagePlan
+  extends Pick<SalvagedFile, 'report' | 'unreadableBytes'>,
+    Pick<CopySummary, 'idleFrom' | 'hasAllCommands'> {
   readonly isDamaged: boolean;
   /** Measures the writes that follow the end of each other copy. */
   writesAfter(ends: readonly CopyPosition[]): Promise<LaterWrites[]>;
@@ -64,6 +66,7 @@ export async function planSalvage(
     report,
     unreadableBytes:
       snapshot.unreadableBytes === undefined ? undefined : snapshot.unreadableBytes + (commands.unreadableBytes ?? 0),
+    hasAllCommands: commands.unreadableBytes === 0 && !increments.some(({ isAltered }) => isAltered),
     idleFrom: isIdle ? markedWritesEnd : undefined,
     isDamaged: fault !== undefined || !snapshot.isIntact,
     writesAfter: (ends) => countLaterWrites(commands.parts, id, ends),

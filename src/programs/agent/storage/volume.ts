@@ -13,6 +13,7 @@ import { CHECKSUMS_FILE } from './increments.js';
 import { unusedPath } from './kept-copies.js';
 import { receivedPosition } from './received-note.js';
 import { checkSnapshot, keepUnusedSnapshot, removeRestartNote } from './restart-note.js';
+import { lastSourceMark } from './source-marks.js';
 
 export interface VolumeInspection {
   readonly data: VolumeData;
@@ -237,7 +238,8 @@ export class DataDirectory {
       foreign,
       ...(!there && (await this.checkSetAside(id))),
     };
-    const received = there ? await receivedPosition(this.dataDir, checked) : undefined;
+    const noted = there ? await receivedPosition(this.dataDir, checked) : undefined;
+    const received = noted && { ...noted, sourceMark: await lastSourceMark(this.dataDir, source) };
     return { data: { ...data, ...(received && { received }) }, fingerprint, checked };
   }
 

@@ -200,6 +200,7 @@ function compareCopies(one: Promised, other: Promised): number {
   if (!(first.received || second.received) || first.epoch === 0 || second.epoch === 0)
     return compareData(first, second);
   const [a, b] = [asReceived(one), asReceived(other)];
+  if (a.id === b.id && a.sourceMark && b.sourceMark) return compareFiles(a.sourceMark, b.sourceMark);
   if (a.id === b.id) return a.offset - b.offset || Number(!first.received) - Number(!second.received);
   return a.epoch - b.epoch || a.since - b.since;
 }

@@ -1,0 +1,22 @@
+// A standby writes no marks, but its AOF has those of the active site. All of its servers log them identically.
+
+import type { FilePosition } from '../protocol/position.js';
+import { readIncarnation } from '../receiving/incarnation.js';
+import { checkData, type DataSource } from './data-files.js';
+
+/** Returns the ID in the marks that a standby receives. Undefined if the volume is not a standby's. */
+export function sourceMarkId(dataDir: string): string | undefined {
+  const { writer } = readIncarnation(dataDir) ?? {};
+  return writer?.role === 'standby' && !writer.migration ? writer.follows : undefined;
+}
+
+/** Returns the end of a standby's files. Undefined if they have no mark of the active site. */
+export async function lastSourceMark(
+  dataDir: string,
+  source: DataSource | undefined,
+): Promise<FilePosition | undefined> {
+  const id = sourceMarkId(dataDir);
+  if (id === undefined || source?.format !== 'append-only') return undefined;
+  const { position } = await checkData(source, '', id);
+  return position.epoch > 0 ? position : undefined;
+}
