@@ -1,5 +1,5 @@
 // The output of `agent.cjs diagnose`. It contains key names, but never a password, a stored value or another argument
-// of a command, so that it can go into a support bundle.
+// of a command. A support bundle includes it without the key names.
 
 /** The time between the two readings from which rates are computed. */
 export const EVIDENCE_WINDOW_MS = 3000;

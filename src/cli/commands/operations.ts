@@ -59,7 +59,7 @@ export const diagnoseCommand = topologyCommand('diagnose', {
   .option('--scan <TIME>', 'the longest time to scan keys; default: 5 s', parseDuration)
   .option(
     '--bundle <FILE>',
-    'also write a support bundle to this new file; it has key names, but no passwords or stored values',
+    'also write a support bundle to this new file; it has no key names, passwords or stored values',
   )
   .addOption(requestTimeout());
 

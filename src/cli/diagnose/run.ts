@@ -12,6 +12,7 @@ import { evaluate } from '../status/evaluate.js';
 import { observe } from '../status/observe.js';
 import { findingLines, workloadTable } from '../status/table.js';
 import { type Cause, causesOf } from './causes.js';
+import { withKeyLabels, withoutRefusedKeys } from './key-names.js';
 import { measure, podReports } from './measure.js';
 
 type DiagnoseOptions = OptionsOf<typeof diagnoseCommand>;
@@ -61,10 +62,19 @@ async function diagnose(target: Target, options: DiagnoseOptions, signal: AbortS
   }
   if (bundle !== undefined) {
     const pods = await podReports(observation, kubectl, requests);
+    const [redactedStatus, labeled] = [evaluate(withoutRefusedKeys(observation)), withKeyLabels(measured)];
+    const content = {
+      createdAt: new Date().toISOString(),
+      ...report,
+      findings: await withPodNames(causesOf(redactedStatus, labeled), kubectl, requests),
+      scan: labeled.find((pod) => pod.scan)?.scan,
+      status: redactedStatus,
+      measured: labeled,
+      pods,
+    };
     signal.throwIfAborted();
-    const content = { createdAt: new Date().toISOString(), ...report, status, measured, pods };
     writeFileSync(bundle, `${JSON.stringify(content, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
-    printError(`Wrote ${bundle}. It has key names and IP addresses, but no passwords or stored values.`);
+    printError(`Wrote ${bundle}. It has IP addresses, but no key names, passwords or stored values.`);
   }
   return EXIT[verdict];
 }

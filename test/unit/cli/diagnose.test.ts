@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { causesOf } from '../../../src/cli/diagnose/causes.js';
+import { withoutRefusedKeys } from '../../../src/cli/diagnose/key-names.js';
 import type { MeasuredPod } from '../../../src/cli/diagnose/measure.js';
 import { evaluate } from '../../../src/cli/status/evaluate.js';
 import { AGENT } from '../../../src/cli/status/observe.js';
@@ -159,4 +160,31 @@ test.each([
   const { findings } = JSON.parse((await kubectl.run('status', 'cache', '--json')).stdout);
   expect(findings).toContainEqual(expect.objectContaining({ message: expect.stringMatching(message) }));
   expect(JSON.stringify(findings).includes('hairpin')).toBe(fromOthers === undefined);
+});
+
+const PRIVATE_KEY = { name: 'session:private-token', db: 0, bytes: 40 * MIB };
+
+test.each<[string, MeasuredPod]>([
+  ['one of the largest keys', { ...measured(), scan: { ...scan, largest: [PRIVATE_KEY] } }],
+  ['a key pattern', { ...measured(), scan: { ...scan, patterns: [{ name: 'private-token:*', keys: 9, bytes: MIB }] } }],
+  [
+    'the key of a slow command',
+    measured({}, { slowLog: [{ command: 'hgetall', key: PRIVATE_KEY, ms: 900, ageSeconds: 1, host: '10.1.0.9' }] }),
+  ],
+])('diagnose prints the name of %s, but leaves it out of the bundle', async (_, pod) => {
+  const kubectl = clusterWith({ out: json(pod) });
+  const { stdout } = await kubectl.run('diagnose', 'cache', '--json', '--bundle', 'support.json');
+  expect(stdout).toContain('private-token');
+  const bundle = readFileSync(join(kubectl.folder, 'support.json'), 'utf8');
+  expect(bundle).not.toContain('private-token');
+  const causesIn = (text: string) => JSON.parse(text).findings.map(({ cause }: { cause: string }) => cause);
+  expect(causesIn(bundle)).toEqual(causesIn(stdout));
+});
+
+test("the bundle leaves out the name of a key that a migration's target refuses", () => {
+  const text = `The copy is incomplete. Redis cannot hold the key ${JSON.stringify('a"private-token')}: it is too new.`;
+  const observation = withoutRefusedKeys({ ...observed(), transfer: { pod: 'mover', phase: 'waiting', text } });
+  expect(observation.transfer?.text).toBe(
+    'The copy is incomplete. Redis cannot hold the key (name omitted): it is too new.',
+  );
 });
