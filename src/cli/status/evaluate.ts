@@ -41,6 +41,7 @@ import {
   serviceFindings,
   switchedServiceFindings,
 } from './routing-findings.js';
+import { sharedNodeFindings } from './shared-nodes.js';
 import { incarnationOf, isReceiving, receivingFindings, siteFindings, siteOf, transferFindings } from './transfer.js';
 import { stageFindings, updateFindings, withRollout } from './update-findings.js';
 
@@ -117,6 +118,7 @@ export function evaluate(observation: Observation): Evaluation {
     ...(objects ? updateFindings(objects) : []),
     ...passwordFindings(passwords),
     ...rotationFindings(topology, target, pods),
+    ...sharedNodeFindings(observation),
     ...imageFindings(observation),
   ]);
   const verdict = verdictOf(findings, agents.length > 0);

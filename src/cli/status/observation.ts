@@ -56,6 +56,8 @@ export interface Observation {
   readonly refusals?: readonly Refusal[];
   /** The pods that are configured as clients, but that no NetworkPolicy admits. */
   readonly blockedClients?: readonly string[];
+  /** The number of nodes that accept any pod. It is read only if all servers share one node. */
+  readonly usableNodes?: number;
   /** The images of all containers in the topology's pods. */
   readonly images: readonly string[];
   /** The current UTC date, as YYYY-MM-DD. */

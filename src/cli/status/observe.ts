@@ -18,6 +18,7 @@ import type { Observation, ObservedPod, ObservedStatefulSet } from './observatio
 import { isExecDenied, type PodReply, proxiedStatus } from './pod-proxy.js';
 import { observeRefusals } from './refused-pods.js';
 import { type ObservedConnections, observeSwitchedServices } from './routing-findings.js';
+import { observeUsableNodes } from './shared-nodes.js';
 import { incarnationOf, isReceiving, observeBridge, observeTransfer } from './transfer.js';
 
 /**
@@ -62,18 +63,29 @@ export async function observe(target: Target, { signal, timeout }: RunOptions): 
     [objects, pods] = await read();
   }
   if (objects.found.length === 0 && pods.length === 0) throw noSuchTopology(name);
-  const [connections, kubernetes, transfer, bridge, revertedServices, backups, leftovers, refusals, blockedClients] =
-    await Promise.all([
-      observeConnections(objectNames(name), pods, objects, kubectl, options),
-      pods.some(({ agent }) => agent?.certificate) ? versionOf(kubectl, options) : undefined,
-      observeTransfer(allPods, kubectl, options),
-      observeBridge(name, allPods, kubectl, options),
-      observeSwitchedServices(name, kubectl, options),
-      observeBackups(name, allPods, kubectl, options),
-      observeLeftovers(name, kubectl, options),
-      observeRefusals(name, objects, kubectl, options),
-      observeBlockedClients(name, objects, kubectl, options),
-    ]);
+  const [
+    connections,
+    kubernetes,
+    transfer,
+    bridge,
+    revertedServices,
+    backups,
+    leftovers,
+    refusals,
+    blockedClients,
+    usableNodes,
+  ] = await Promise.all([
+    observeConnections(objectNames(name), pods, objects, kubectl, options),
+    pods.some(({ agent }) => agent?.certificate) ? versionOf(kubectl, options) : undefined,
+    observeTransfer(allPods, kubectl, options),
+    observeBridge(name, allPods, kubectl, options),
+    observeSwitchedServices(name, kubectl, options),
+    observeBackups(name, allPods, kubectl, options),
+    observeLeftovers(name, kubectl, options),
+    observeRefusals(name, objects, kubectl, options),
+    observeBlockedClients(name, objects, kubectl, options),
+    observeUsableNodes(pods, kubectl, options),
+  ]);
   return {
     topology: name,
     target: target.kubectl,
@@ -88,6 +100,7 @@ export async function observe(target: Target, { signal, timeout }: RunOptions): 
     leftovers,
     refusals,
     blockedClients,
+    usableNodes,
     sets,
     pods,
     images: allPods.flatMap(({ spec }) => containersOf(spec)).flatMap(({ image }) => image ?? []),
