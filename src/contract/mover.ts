@@ -61,8 +61,8 @@ export interface CutoverRequest {
 /** A command for the mover. The CLI passes it as JSON to the program in the mover's pod. */
 export type MoverCommand =
   | { readonly command: 'status' | 'writer' | 'disconnect-clients' }
-  /** Runs the checks for a cutover. `compare` is the number of random keys to compare between the sides, or `all`. */
-  | ({ readonly command: 'check'; readonly compare: number | 'all' } & CutoverRequest)
+  /** Runs the checks for a cutover. `compare` is the number of random keys to compare between the sides, or `all`. By default, the mover decides. */
+  | ({ readonly command: 'check'; readonly compare?: number | 'all' } & CutoverRequest)
   | ({ readonly command: 'cutover' } & CutoverRequest)
   /** Runs the checks of `discard`, and reports the data of both sides. */
   | { readonly command: 'check-discard'; readonly side: MigrationSide }

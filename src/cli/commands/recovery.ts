@@ -31,9 +31,8 @@ export const cutoverCommand = topologyCommand('cutover', {
   .option('--sync-suspended', 'switch a Service that Argo CD or Flux manages; suspend that tool first')
   .option(
     '--compare <KEYS>',
-    "the number of random keys to compare by type, value and TTL, or 'all'; default: 200",
+    "the number of random keys to compare by type, value and TTL, or 'all'; default: all for a managed service, otherwise 200",
     parseKeyCount,
-    200,
   )
   .option(
     '--writers-stopped',

@@ -12,7 +12,7 @@ import { type CutoverContext, CutoverSteps, runCutover } from './cutover-steps.j
 import { describeFencedWriter } from './decide/advice.js';
 import { type CutoverState, RECOVERY, startCutover } from './decide/cutover.js';
 import type { Ownership } from './decide/ownership.js';
-import { assertReady, checkDiscard, externalDump, inspect } from './preflight.js';
+import { assertReady, checkDiscard, defaultExtent, externalDump, inspect } from './preflight.js';
 import { type MoverOptions, Roles } from './roles.js';
 import { HeadConnector } from './sync/head-connector.js';
 import { Inbound } from './sync/inbound.js';
@@ -99,13 +99,13 @@ export class Mover {
     while (this.cutover) await this.cutover.catch(() => {});
   }
 
-  async check(request: CutoverRequest, extent: CompareExtent, log: Logger<MoverEvent>): Promise<void> {
+  async check(request: CutoverRequest, extent: CompareExtent | undefined, log: Logger<MoverEvent>): Promise<void> {
     this.mayProbe = true;
     this.delay.abort();
     const { roles, session } = this.inSync(request);
     log({ event: 'progress', message: this.status.text });
     await assertReady(roles, session, request);
-    await inspect(roles, session, extent, log);
+    await inspect(roles, session, extent ?? defaultExtent(session, request), log);
   }
 
   /** Moves the writes to the other side. Throws if the cutover does not complete. */

@@ -17,6 +17,7 @@ import type { ServerConnection, SideConnection } from './side.js';
 import type { SyncSession } from './sync/session.js';
 
 const CATCH_UP_TIMEOUT_MS = 15_000;
+const SAMPLED_KEYS = 200;
 
 /** Runs the preflight checks of a cutover, and throws at the first one that fails. It changes no data. */
 export async function assertReady(roles: Roles, session: SyncSession, request: CutoverRequest): Promise<void> {
@@ -44,6 +45,15 @@ export async function assertReady(roles: Roles, session: SyncSession, request: C
   const { refusals } = session.sync;
   if (refusals.length > 0)
     throw new Error(`${refusals.slice(0, 5).join(' ')} Delete or convert such keys on the ${writerName}.`);
+}
+
+/**
+ * Returns how many keys to compare if the user has not chosen. A sample is enough only if replication has carried every
+ * write. With a managed service, a write can miss its keyspace notification, or reach a side that cannot be fenced.
+ */
+export function defaultExtent({ sync, follower }: SyncSession, { writersStopped }: CutoverRequest): CompareExtent {
+  const usesReplication = sync.assertNotified === undefined;
+  return usesReplication && follower.isFenced && !writersStopped ? SAMPLED_KEYS : 'all';
 }
 
 /**

@@ -110,3 +110,24 @@ test('a service that reports only some writes is not copied', { timeout: TIMEOUT
   await migration.until('waiting', 'does not report every write. Set its parameter notify-keyspace-events to EA');
   expect(await source.ask('DBSIZE')).toBe(0);
 });
+
+test.for([
+  ['all keys of a source that forbids PSYNC', forbidden('psync'), {}, /^All 1000 keys/],
+  ['all keys of a service whose writers are stopped', [...NOTIFYING, 'EA'], STOPPED, /^All 1000 keys/],
+  ['all keys of a source that replicates, but is not paused', [], STOPPED, /^All 1000 keys/],
+  ['a sample of a source that replicates and is paused', [], {}, /^\d+ random keys/],
+] as const)(
+  'by default, the preflight checks compare %s',
+  { timeout: TIMEOUT_MS },
+  async ([, flags, options, result]) => {
+    const [source, rehearsal] = await Promise.all([server(PROGRAMS[0], [...flags]), receivingTopology()]);
+    await source.lua("for i = 1, 1000 do r('SET', i, i) end");
+    const migration = new RunningMover(rehearsal, source);
+    const messages: string[] = [];
+    const check = () =>
+      migration.mover.check({ to: 'target', ...options }, undefined, ({ message }) => messages.push(message));
+    // The first check lets the mover test the notifications.
+    await expect.poll(check, SOON).toBeUndefined();
+    expect(messages).toContainEqual(expect.stringMatching(result));
+  },
+);

@@ -201,6 +201,13 @@ test('does not cut over if a preflight check fails', async () => {
   });
 });
 
+test('leaves the number of keys to compare to the mover, unless --compare is given', async () => {
+  const standIn = new FakeKubectl({ ...cluster(), [command('check')]: fails('1 of 3 keys differ') });
+  await standIn.run('cutover', 'cache', '--check');
+  const request = JSON.parse(standIn.calls.at(-1)?.words.at(-1) ?? '');
+  expect([request.command, request.compare]).toEqual(['check', undefined]);
+});
+
 test('shows both sides before it discards one, and discards nothing if the dump is incomplete', async () => {
   const replacement = { kept: { name: 'one', keys: 7, lastWrite: 'now' }, destroyed: { name: 'other', keys: 5 } };
   const standIn = new FakeKubectl({
