@@ -62,7 +62,7 @@ describe.skipIf(!hasRegistry).each(WAYS)('installed from %s (needs an npm regist
 
 describe.skipIf(!hasRegistry)('the documented commands (need an npm registry)', () => {
   it.each([ARCHIVE, root])(
-    'install %s in a new cdk8s app, whose first examples compile and fit one node',
+    'install %s in a new cdk8s app, whose first examples compile and give each server its own node',
     async (source) => {
       const shell = new Shell(folder, newApp());
       await shell.must(`${PACK}\n${example('README.md', 'npm install', { [PACKAGE]: source })}`);
@@ -70,7 +70,7 @@ describe.skipIf(!hasRegistry)('the documented commands (need an npm registry)', 
         shell.write({ 'main.ts': documentedMain(page, '.bind(') });
         const manifest = await shell.must('npm run -s compile && npx cdk8s synth >/dev/null && cat dist/*');
         expect(manifest).toContain('name: REDIS_PASSWORD_FILE');
-        expect(manifest).not.toContain('requiredDuringScheduling');
+        expect(manifest).toContain('requiredDuringScheduling');
       }
     },
     600_000,

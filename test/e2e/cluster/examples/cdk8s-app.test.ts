@@ -74,7 +74,7 @@ it('a new cdk8s app deploys a topology and a client, and follows the procedures 
       example('docs/security.md', 'openssl x509 -req', { 'namespace=redis': `namespace=${shell.namespace}` }) +
       example('docs/security.md', '"$name-tls"'),
   );
-  edit('Spread }', 'Spread, Tls }');
+  edit('RedisSentinel }', 'RedisSentinel, Tls }');
   edit('verification: true,', `$&\n${/tls: .*/.exec(documentedMain('docs/day-2.md', 'transition'))}`);
   await apply();
   for (const stage of ["transition: 'internal'", "transition: 'prefer'", '']) {
@@ -88,7 +88,8 @@ it('a new cdk8s app deploys a topology and a client, and follows the procedures 
   await shell.must(`${/^old=.*/m.exec(old)}\n${example('docs/day-2.md', 'revoke production')}`, CONFIRMED);
   await visit();
 
-  edit('verification: true,', '$& servers: 5,');
+  edit('Tls }', 'Spread, Tls }');
+  edit('verification: true,', '$& servers: 5, spread: Spread.PREFERRED,');
   await apply();
   expect(await shell.must('cdkrs verify production')).toContain('production: healthy');
   await visit();
