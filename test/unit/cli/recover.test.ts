@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { compareResult } from '../../../src/cli/recover/election.js';
+import { announceBest, compareResult } from '../../../src/cli/recover/election.js';
 import { bestPod, whyUnranked } from '../../../src/cli/recover/ranking.js';
 import { describePods } from '../../../src/cli/recover/table.js';
+import { Kubectl } from '../../../src/cli/shared/kubectl.js';
 import type { CopySummary, LaterWrites } from '../../../src/contract/recovery.js';
 
 type Copy = Partial<CopySummary> & { readonly counted?: LaterWrites };
@@ -187,6 +188,17 @@ it.each([
 
 it('recover names the copies that it cannot compare', () => {
   expect(whyUnranked(podsWith([at(1, 9), { keys: 5 }]))).toContain('the files of 0 and 1 do not show');
+});
+
+it('a forced promotion lists the servers and stops if only estimates order them', () => {
+  const pods = podsWith([grown(100, 136, 2), grown(400, 410, 1)]).map((pod) => ({
+    ...pod,
+    volume: { ...pod.volume, isWritable: false },
+  }));
+  const lines: string[] = [];
+  const announce = () => announceBest({ kubectl: new Kubectl({}), pods, flags: [] }, (line) => lines.push(line));
+  expect(announce).toThrow(/No server is recommended.*cdkrs recover --writable/);
+  expect(lines.slice(1)).toEqual([expect.stringMatching(/^0 +stopped +2 /), expect.stringMatching(/^1 +stopped +1 /)]);
 });
 
 it('recover fails unless the master has the announced keys, or later writes of the same stream', () => {

@@ -165,7 +165,8 @@ async function readFiles({ dataDir, persistent, snapshots }: AgentSettings, { st
 
 /** Returns the ID in the marks of a volume's files. */
 function markIdOf(dataDir: string): string | undefined {
-  return sourceMarkId(dataDir) ?? readIncarnation(dataDir)?.id;
+  const record = readIncarnation(dataDir);
+  return sourceMarkId(record) ?? record?.id;
 }
 
 /** Returns the readable parts of the server's data, or of a kept copy. */

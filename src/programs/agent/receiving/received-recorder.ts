@@ -4,6 +4,7 @@ import type { AgentReport } from '../state/observed-state.js';
 import { runningInfo } from '../state/views.js';
 import { baseOf } from '../storage/append-only.js';
 import { readReceivedNote, removeReceivedNote, writeReceivedNote } from '../storage/received-note.js';
+import { sourceMarkId } from '../storage/source-marks.js';
 
 const NOTE_INTERVAL_MS = 1000;
 
@@ -37,7 +38,7 @@ export class ReceivedRecorder {
   }
 
   private async write(epoch: number, id: string): Promise<void> {
-    const { settings, transport } = this.context;
+    const { settings, transport, observed } = this.context;
     // The name is read first. If a rewrite ends in between, the note's size is then never applied to other files.
     const base = await baseOf(settings.dataDir);
     const info = parseInfo(String(await transport.localServer?.replyTo(['INFO', 'replication', 'persistence'])));
@@ -45,9 +46,10 @@ export class ReceivedRecorder {
     const size = Number(info.get('aof_current_size')) + Number(info.get('aof_buffer_length'));
     if (replicationId !== id || info.get('aof_rewrite_in_progress') !== '0' || Number.isNaN(size)) return;
     const before = readReceivedNote(settings.dataDir);
-    const isNew = before?.epoch !== epoch || before.id !== id || before.base !== base;
+    const markId = sourceMarkId(observed.incarnation?.record);
+    const isNew = before?.epoch !== epoch || before.id !== id || before.base !== base || before.markId !== markId;
     const since = before?.id === id ? before.since : Date.now();
     if (isNew || before.offset !== offset)
-      await writeReceivedNote(settings.dataDir, { epoch, id, offset, since, base, size }, isNew);
+      await writeReceivedNote(settings.dataDir, { epoch, id, offset, since, base, size, markId }, isNew);
   }
 }

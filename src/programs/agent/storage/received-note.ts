@@ -16,6 +16,8 @@ export interface ReceivedNote extends Omit<ReceivedPosition, 'bounds' | 'sourceM
   /** The name of the AOF's base file, and the size of all its files in bytes, at the time of `offset`. */
   readonly base: string;
   readonly size: number;
+  /** The ID in the active site's marks. Undefined unless the topology is a standby. */
+  readonly markId?: string;
 }
 
 export function readReceivedNote(dataDir: string): ReceivedNote | undefined {
@@ -42,7 +44,8 @@ export async function removeReceivedNote(dataDir: string): Promise<void> {
 export async function receivedPosition(dataDir: string, files: CheckedData): Promise<ReceivedPosition | undefined> {
   const note = readReceivedNote(dataDir);
   if (!note || !files.base || files.increments.length === 0) return undefined;
-  const { base, size, ...position } = note;
+  const { base, size, epoch, id, offset, since } = note;
+  const position = { epoch, id, offset, since };
   if (basename(files.base) !== base) return { ...position, bounds: { min: position.offset } };
   const currentSize = files.increments.reduce((sum, { end }) => sum + end, (await disk.stat(files.base)).size);
   if (currentSize === size) return position;

@@ -1,12 +1,13 @@
 // A standby writes no marks, but its AOF has those of the active site. All of its servers log them identically.
 
+import type { IncarnationRecord } from '../../../contract/receiving.js';
 import type { FilePosition } from '../protocol/position.js';
-import { readIncarnation } from '../receiving/incarnation.js';
 import { checkData, type DataSource } from './data-files.js';
+import { readReceivedNote } from './received-note.js';
 
-/** Returns the ID in the marks that a standby receives. Undefined if the volume is not a standby's. */
-export function sourceMarkId(dataDir: string): string | undefined {
-  const { writer } = readIncarnation(dataDir) ?? {};
+/** Returns the ID in the marks that a standby receives. Undefined if the record is not a standby's. */
+export function sourceMarkId(record: IncarnationRecord | undefined): string | undefined {
+  const writer = record?.writer;
   return writer?.role === 'standby' && !writer.migration ? writer.follows : undefined;
 }
 
@@ -15,7 +16,7 @@ export async function lastSourceMark(
   dataDir: string,
   source: DataSource | undefined,
 ): Promise<FilePosition | undefined> {
-  const id = sourceMarkId(dataDir);
+  const id = readReceivedNote(dataDir)?.markId;
   if (id === undefined || source?.format !== 'append-only') return undefined;
   const { position } = await checkData(source, '', id);
   return position.epoch > 0 ? position : undefined;
