@@ -3,11 +3,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import type { MoverCommand, MoverEvent } from '../../../src/contract/mover.js';
-import { untilPhase } from '../../support/feeder-client.js';
+import { readReceivedNote } from '../../../src/programs/agent/storage/received-note.js';
+import { headOf, untilPhase } from '../../support/feeder-client.js';
 import { crashAll } from '../topology/support/all-stopped.js';
 import { commandFor } from '../topology/support/command.js';
 import { keysOnServers } from '../topology/support/data.js';
-import { keptFolders } from '../topology/support/volume.js';
+import { keptFolders, onVolume } from '../topology/support/volume.js';
 import { Link } from './support/link.js';
 import { RunningMover, receivingTopology, SOON, server } from './support/migration.js';
 
@@ -44,7 +45,7 @@ it("recover ranks a restarted migration's target, and makes it writable with the
   await source.ask('SET', 'c', '3');
   await expect.poll(() => rehearsal.view.redis('cache-2', 'DBSIZE'), SOON).toBe(3);
   migration.stop();
-  await sleep(2000); // The head must note its position even without its source.
+  await sleep(2000); // Wait until the agents have noted the last write.
   await crashAll(rehearsal);
   rehearsal.start();
   await untilPhase(rehearsal, 'receiving');
@@ -67,4 +68,19 @@ it("recover ranks a restarted migration's target, and makes it writable with the
   await expect
     .poll(() => keptFolders(rehearsal), { timeout: 15_000 })
     .toContainEqual(expect.stringContaining('cache-2'));
+});
+
+it('the head notes the exact end of its data after it has lost its source', TIMEOUT, async () => {
+  const { source, rehearsal, migration } = await migrating(Profile.DURABLE);
+  const head = await headOf(rehearsal);
+  const notedOffset = () => readReceivedNote(onVolume(rehearsal, head))?.offset ?? 0;
+  const offset = async () => Number((await rehearsal.view.info(head, 'replication'))?.master_repl_offset);
+  // The next note is due a second after this one, when the source is already lost.
+  await source.ask('SET', 'c', '3');
+  await expect.poll(() => rehearsal.view.redis(head, 'DBSIZE'), SOON).toBe(3);
+  await expect.poll(notedOffset, { ...SOON, interval: 10 }).toBeGreaterThanOrEqual(await offset());
+  await source.ask('SET', 'd', '4');
+  await expect.poll(() => rehearsal.view.redis(head, 'DBSIZE'), { ...SOON, interval: 10 }).toBe(4);
+  migration.stop();
+  await expect.poll(async () => (await offset()) - notedOffset(), { timeout: 10_000 }).toBe(0);
 });
