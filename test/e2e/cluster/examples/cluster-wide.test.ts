@@ -20,7 +20,7 @@ it('the shared alerts and the dashboard are applied', async () => {
 it('each command for a lost node releases a terminating pod', async () => {
   const { topology, shell } = await workspace('lost-node', 'memory: 1Gi');
   const { kubectl } = topology;
-  const commands = example('docs/runbooks.md', 'kubectl taint').trim().split('\n');
+  const commands = [example('docs/runbooks.md', 'kubectl taint'), example('docs/runbooks.md', 'delete node')];
   await kubectl.run(['label', 'namespace', kubectl.namespace, 'pod-security.kubernetes.io/enforce-']);
   for (const [index, command] of commands.entries()) {
     // To the control plane, a Node without a kubelet is a machine that is powered off.

@@ -80,8 +80,8 @@ it('a standby without a bridge is promoted by hand, and the old site rejoins aft
   const [, ordinal, dump = ''] = /Server (\d) keeps a dump .*\/(replaced-\w+\.rdb)/.exec(output) ?? [];
   const pod = `cache-${ordinal}`;
   const values = { 'cache-0': pod, 'replaced-20270115T093000000Z.rdb': dump };
-  await shell.must(example('docs/disaster-recovery.md', 'replaced.rdb', values));
-  expect(shell.read('replaced.rdb')).toMatch(/^REDIS/);
+  await shell.must(example('docs/disaster-recovery.md', 'cp -c redis', values));
+  expect(shell.read(dump)).toMatch(/^REDIS/);
   expect(await shell.must(`kubectl exec ${pod} -c redis -- ls /data/redis`)).not.toContain('replaced');
   await expectRoles('west', 'east');
   await toEast();
