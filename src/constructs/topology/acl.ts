@@ -140,11 +140,12 @@ export function serverUsers(props: AclProps): string {
     [ADMIN_USER]: ALL_PERMISSIONS,
     ...backup,
     // This user exists even without a verification Job, so that `cdkrs verify` needs no change to the topology.
+    // It lacks CONFIG GET, which returns passwords, and which an ACL cannot limit to some settings.
     [VERIFICATION_USER]: [
       `~${VERIFICATION_KEYS}`,
       '%R~*',
       ...commands(
-        'ping info role hello set get mget del unlink ttl wait config|get client|setname client|list',
+        'ping info role hello set get mget del unlink ttl wait client|setname client|list',
         ...COMPARISON_COMMANDS,
       ),
     ],

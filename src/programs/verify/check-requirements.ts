@@ -60,7 +60,8 @@ export async function unlessStartIsBlocked<T>(
   }
 }
 
-async function statusOf({ host, port }: Address): Promise<AgentStatus> {
+/** @throws Unknown if the agent does not reply */
+export async function statusOf({ host, port }: Address): Promise<AgentStatus> {
   const text = await fetchText({ host, port, path: '/status', timeout: OPERATION_TIMEOUT_MS }).catch((error) => {
     throw new Unknown(`the agent of ${host} does not reply: ${messageOf(error)}`);
   });

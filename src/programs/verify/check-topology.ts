@@ -1,7 +1,8 @@
 import { WAIT_TIMEOUT_MS } from '../../contract/verification-limits.js';
-import { formatAddress } from '../../redis/endpoint.js';
+import { type Address, formatAddress, parseAddress } from '../../redis/endpoint.js';
 import type { ReplicaPeer } from '../../redis/sentinel.js';
 import type { CheckContext } from './check.js';
+import { statusOf } from './check-requirements.js';
 import { checkEachConnection } from './connection.js';
 import { listed, Unhealthy, Unknown } from './finding.js';
 import { downFlags, knownServers, mastersOf, type SentinelReplies, type Survey } from './survey.js';
@@ -224,10 +225,30 @@ export async function writeSafety({ survey, settings }: CheckContext): Promise<s
     fix: `${UNLESS_UPDATING} run ${commands} on these servers, and find the client that changed the configuration`,
   };
   await checkEachConnection(knownServers(await survey()), settings, remedy, async (server) => {
-    const found = await Promise.all(expected.map(([name]) => server.ask('CONFIG', 'GET', name)));
-    const values = found.map((reply) => (Array.isArray(reply) ? Number(reply[1]) : Number.NaN));
-    if (expected.every(([, value], i) => values[i] === value)) return undefined;
-    return `${expected.map(([name], i) => `${name} ${values[i]}`).join(', ')} on ${server.address}`;
+    // A server reports this field only while both settings are above 0.
+    const needsReplicas = /^min_slaves_good_slaves:/m.test(String(await server.ask('INFO', 'replication')));
+    if (needsReplicas !== settings.minReplicas > 0)
+      return `that writes require ${needsReplicas ? 'replicas' : 'no replica'} on ${server.address}`;
+    const host = parseAddress(server.address)?.host;
+    if (host === undefined || settings.agentPort === undefined) return undefined;
+    const found = await writeLimitsOf({ host, port: settings.agentPort });
+    if (expected.every(([name, value]) => found[name] === value)) return undefined;
+    return `${expected.map(([name]) => `${name} ${found[name]}`).join(', ')} on ${server.address}`;
   });
   return `${text} on each server`;
+}
+
+/**
+ * Returns a server's `min-replicas-*` settings, as its agent reports them. The agent reads them every 5 s, and restores
+ * its own values. The Job cannot read them itself, because `CONFIG GET` would also give it the replication password.
+ */
+async function writeLimitsOf(agent: Address): Promise<Record<string, number>> {
+  const { known, settingChanges = [] } = await statusOf(agent);
+  if (!known) throw new Unknown(`the agent of ${agent.host} is starting`);
+  const kept = settingChanges.filter(({ isRestored }) => !isRestored);
+  return {
+    'min-replicas-to-write': known.plan.minReplicas,
+    'min-replicas-max-lag': known.plan.maxLag / 1000,
+    ...Object.fromEntries(kept.map(({ setting, found }) => [setting, Number(found)])),
+  };
 }

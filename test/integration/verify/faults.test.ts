@@ -80,20 +80,18 @@ describe('the program exits with 1 when', () => {
     server(1).ask('CONFIG', 'SET', 'min-replicas-to-write', '1');
     expect(outcome.code).toBe(1);
     expect(failed(outcome)).toEqual(['write-safety']);
-    expect(line(outcome, 'write-safety')).toContain(
-      'found min-replicas-to-write 0, min-replicas-max-lag 3 on 127.17.2.2',
-    );
+    expect(line(outcome, 'write-safety')).toContain('found that writes require no replica on 127.17.2.2');
   });
 
   test('a server has the wrong min-replicas-max-lag, unless min-replicas-to-write is 0', async () => {
-    server(1).ask('CONFIG', 'SET', 'min-replicas-max-lag', '9');
+    server(1).ask('CONFIG', 'SET', 'min-replicas-max-lag', '0');
     const outcome = await runProgram(live.settings);
     for (const one of live.servers) one.ask('CONFIG', 'SET', 'min-replicas-to-write', '0');
     const unused = await runProgram({ ...live.settings, minReplicas: 0 });
     for (const one of live.servers) one.ask('CONFIG', 'SET', 'min-replicas-to-write', '1');
     server(1).ask('CONFIG', 'SET', 'min-replicas-max-lag', '3');
     expect(failed(outcome)).toEqual(['write-safety']);
-    expect(line(outcome, 'write-safety')).toContain('min-replicas-max-lag 9 on 127.17.2.2:6379');
+    expect(line(outcome, 'write-safety')).toContain('writes require no replica on 127.17.2.2:6379');
     expect(line(outcome, 'write-safety')).toContain('to fix: if a rolling update is in progress, wait');
     expect([outcome.code, unused.code]).toEqual([1, 0]);
   });
