@@ -14,7 +14,9 @@ import {
 import {
   archiveIn,
   flushesOf,
+  listArchive,
   missingIn,
+  nameOf,
   planBeforeFlush,
   planFor,
   planLatest,
@@ -79,8 +81,8 @@ export async function findBackup(root: Store, selector: RestoreSelector, options
 export async function findInIncarnation(root: Store, incarnation: IncarnationBackups, selector: RestoreSelector) {
   const store = root.within(incarnation.folder);
   const archive = archiveIn(store);
-  const parts = selector.backup === undefined ? await segmentsIn(archive) : [];
-  const { base, parts: replayed, until, point } = planOf(incarnation, parts, selector);
+  const { segments, empty } = selector.backup === undefined ? await listArchive(archive) : { segments: [], empty: [] };
+  const { base, parts: replayed, until, point } = planOf(incarnation, segments, empty, selector);
   return {
     name: base.name,
     store,
@@ -91,7 +93,12 @@ export async function findInIncarnation(root: Store, incarnation: IncarnationBac
   } satisfies Restorable;
 }
 
-function planOf(incarnation: IncarnationBackups, parts: readonly Segment[], selector: RestoreSelector) {
+function planOf(
+  incarnation: IncarnationBackups,
+  parts: readonly Segment[],
+  empty: readonly Segment[],
+  selector: RestoreSelector,
+) {
   const { backups } = incarnation;
   const { time, beforeFlush } = selector;
   const until = Number.POSITIVE_INFINITY;
@@ -115,7 +122,13 @@ function planOf(incarnation: IncarnationBackups, parts: readonly Segment[], sele
   }
   const plan = planLatest(chooseBackup(incarnation, selector.backup), parts, backups);
   const last = plan.parts.at(-1);
-  const [missing] = missingIn(parts, last?.end ?? Date.parse(plan.base.time) / 1000);
+  const restoredUntil = last?.end ?? Date.parse(plan.base.time) / 1000;
+  // As with backups, a file that is dated in the future is ignored.
+  const emptied = empty.filter(({ begin, end }) => end > restoredUntil && begin <= Date.now() / 1000);
+  const [missing] = [
+    ...missingIn(parts, restoredUntil),
+    ...emptied.map((one) => `the segment ${nameOf(one)} is empty`),
+  ];
   if (missing) throw new Error(`The latest writes cannot be restored: ${missing}. Choose a time or a backup.`);
   if (selector.backup === undefined) checkIsLatest(incarnation, last ? timeText(last.end) : plan.base.time);
   return { ...plan, until, point: last ? `until ${timeText(last.end)}` : '' };

@@ -1,6 +1,7 @@
-import { rmSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { dayOf, nameOf } from '../../../src/programs/backup/archive/segments.js';
 import type { PlainServer } from '../mover/support/plain-server.js';
 import { pastSecond, replicated, servers, startArchive, until } from './archive-support.js';
 import { hasRclone } from './real-store.js';
@@ -17,6 +18,25 @@ describe.skipIf(!hasRclone)('a restore of the latest state (rclone)', () => {
     rmSync(join(real.folder, FOLDER, `${newest.name}.rdb`));
     await expect(restored(store)).rejects.toThrow(`${newest.name}.json is ignored because its dump is missing`);
     expect(await (await restored(store, { backup: older.name })).ask('DBSIZE')).toBe(0);
+  });
+
+  test('does not fall back to an older state if the newest segment of the archive is empty', async () => {
+    const [{ real, store }, source] = await Promise.all([realStore(), server()]);
+    const { name, replicationId, offset } = await backUp(source, store, { now: new Date(Date.now() - 60_000) });
+    const addEmptySegment = (secondsAgo: number) => {
+      const begin = Math.floor(Date.now() / 1000) - secondsAgo;
+      const segment = { begin, end: begin + 5, from: offset, to: offset + 100, replicationId, isFirst: true };
+      const folder = join(real.folder, FOLDER, 'archive', dayOf(segment));
+      mkdirSync(folder, { recursive: true });
+      writeFileSync(join(folder, nameOf(segment)), '');
+      return nameOf(segment);
+    };
+    // Neither a segment from before the backup nor one with a date in the future has later writes.
+    for (const secondsAgo of [600, -600]) addEmptySegment(secondsAgo);
+    expect(await (await restored(store)).ask('DBSIZE')).toBe(0);
+    const newest = addEmptySegment(30);
+    await expect(restored(store)).rejects.toThrow(`the segment ${newest} is empty`);
+    expect(await (await restored(store, { backup: name })).ask('DBSIZE')).toBe(0);
   });
 
   test('includes the archive if the newest backup was taken just before a failover', {

@@ -65,14 +65,20 @@ export async function daysIn(archive: Store): Promise<string[]> {
 
 /** Lists the segments of all days. A segment is a file that holds a part of the replication stream. */
 export async function segmentsIn(archive: Store): Promise<Segment[]> {
+  return (await listArchive(archive)).segments;
+}
+
+/** Lists the usable segments of all days, and those whose file is empty. */
+export async function listArchive(archive: Store): Promise<Record<'segments' | 'empty', Segment[]>> {
   const segments: Segment[] = [];
+  const empty: Segment[] = [];
   for (const day of await daysIn(archive)) {
     for (const { name, bytes } of await archive.within(day).list()) {
       const segment = parseSegmentName(name);
-      if (segment && bytes !== 0 && dayOf(segment) === day) segments.push(segment);
+      if (segment && dayOf(segment) === day) (bytes === 0 ? empty : segments).push(segment);
     }
   }
-  return segments;
+  return { segments, empty };
 }
 
 /** A dump's position in the replication stream. */
