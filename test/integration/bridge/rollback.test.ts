@@ -1,5 +1,5 @@
 // @module-tag long
-import { cpSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -59,4 +59,31 @@ it('a standby does not take an outdated status of the active site for lost data'
   onTestFinished(() => spy.mockRestore());
   await expect.poll(() => polls, SOON).toBeGreaterThan(5);
   expect(west.log.join('\n')).not.toMatch(/lacks the last|may have lost data/);
+});
+
+it('a standby keeps its files when it follows a site that has lost only its last write', {
+  timeout: 180_000,
+}, async () => {
+  const [east, west] = await startSites();
+  const { folder, pods } = east.rehearsal;
+  const volumes = pods.map((pod) => [join(folder, pod, 'volumes/data'), join(folder, `${pod}.snapshot`)] as const);
+  const read = () => west.rehearsal.view.redis('cache-0', 'GET', 'last');
+  const master = await east.rehearsal.healthy();
+  await west.until('following');
+  for (const [volume, snapshot] of volumes) cpSync(volume, snapshot, { recursive: true });
+  await east.rehearsal.view.redis(master, 'SET', 'last', 'only on the standby');
+  await expect.poll(read, SOON).toBe('only on the standby');
+  await east.crash();
+  for (const [volume, snapshot] of volumes) {
+    rmSync(volume, { recursive: true });
+    cpSync(snapshot, volume, { recursive: true });
+  }
+  east.start();
+  await expect.poll(read, SOON).toBeNull();
+
+  const keptWrites = () =>
+    readdirSync(west.rehearsal.folder, { recursive: true, encoding: 'utf8' })
+      .filter((path) => /replaced-in-epoch.*\.aof$/.test(path))
+      .some((path) => readFileSync(join(west.rehearsal.folder, path), 'latin1').includes('only on the standby'));
+  await expect.poll(keptWrites, SOON).toBe(true);
 });
