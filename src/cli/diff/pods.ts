@@ -86,6 +86,9 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
   return {
     outcome: 'interrupted',
     message: `${message}. Until the master is updated, ${before.isDurable ? 'reads and writes stop' : 'writes fail'} while each of the ${to - 1} remaining replicas restarts: ${RESTART_PAUSE} each, plus the time to load the data`,
+    ...(before.setting('STRICT') !== 'yes' && {
+      advice: `To avoid that, first apply \`writeSafety: { minReplicasToWrite: ${to - 2} }\`, and wait for the rolling update`,
+    }),
   };
 }
 

@@ -50,8 +50,8 @@ const RECOVERY_DELAYS = { whenEmptyAfter: WAIT_FOR_DATA, whenAbandonedAfter: WAI
 export class Profile {
   /**
    * For the highest write rate with volumes, for two servers, and for separate Sentinels. A failover can lose the writes
-   * that had not reached the promoted replica. With three servers, a partition loses at most 5 s of writes (`maxLag` +
-   * 2 s) more than that. Slow replicas never pause the writers.
+   * that had not reached the promoted replica. Unless the Sentinels are separate, a partition loses at most 5 s of
+   * writes (`maxLag` + 2 s) more than that. Slow replicas never pause the writers.
    */
   static readonly ASYNC = new Profile({
     name: 'async',

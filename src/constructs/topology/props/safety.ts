@@ -15,7 +15,7 @@ export interface WriteSafetyOptions {
   /**
    * The number of replicas that must be in sync for the master to accept writes. A value of 0 disables the check. The
    * value can be at most `servers` - 2, so that losing one server does not stop writes.
-   * @default 1 - `0` with the cache profile; half of `servers`, rounded down, with the strict or durable profile
+   * @default 1 - half of `servers`, rounded down; `1` with separate Sentinels; `0` with the cache profile
    * @see
    * https://redis.io/docs/latest/operate/oss_and_stack/management/replication/#allow-writes-only-with-n-attached-replicas
    */
@@ -61,11 +61,13 @@ export const safetyKeys: EntriesOf<SafetyProps> = {
 export function resolveSafety(
   { writeSafety = {} }: SafetyProps,
   { profile }: ProfileSettings,
-  { servers }: MemberSettings,
+  { servers, hasSeparateSentinels }: MemberSettings,
 ): SafetySettings {
-  const strictMinimum = profile.values.strict ? majorityOfReplicas(servers) : 0;
-  const minReplicasToWrite =
-    writeSafety.minReplicasToWrite ?? Math.max(profile.values.minReplicasToWrite, strictMinimum);
+  // With a majority of the pods, a master cannot accept writes while the other pods elect a new one. Separate Sentinels
+  // can do that whichever servers the master reaches.
+  const needsMajority = profile.values.minReplicasToWrite > 0 && (profile.values.strict || !hasSeparateSentinels);
+  const majority = needsMajority ? majorityOfReplicas(servers) : 0;
+  const minReplicasToWrite = writeSafety.minReplicasToWrite ?? Math.max(profile.values.minReplicasToWrite, majority);
   const flowControl = writeSafety.flowControl ?? profile.values.flowControl;
   if (minReplicasToWrite === 0) return { minReplicasToWrite, maxLag: Duration.seconds(0), flowControl: false };
   // The cache profile has no maxLag, so the async profile's value applies if the user requires replicas.

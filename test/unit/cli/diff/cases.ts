@@ -242,7 +242,7 @@ export const CASES: readonly Case[] = [
   [
     'a minority with a replica',
     ASYNC,
-    `${ASYNC}servers: 5`,
+    `${ASYNC}servers: 5\nwriteSafety: { minReplicasToWrite: 1 }`,
     'guarantees',
     'change',
     /all writes until the partition heals/,

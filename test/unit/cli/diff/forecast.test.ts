@@ -155,7 +155,14 @@ test.each([
   ['memory: 1Gi', 'memory: 2Gi', 'Writes pause during a switchover. No write is lost'],
   ['stopped: true', 'memory: 1Gi', 'of memory instead of none'],
   ['memory: 1Gi', 'profile: cache', 'loses all writes until the partition heals'],
-  [ASYNC, `${ASYNC}servers: 5`, 'loses all writes until the partition heals, if enough replicas are isolated with it'],
+  [ASYNC, `${ASYNC}servers: 5`, 'refuses writes unless 2 replicas have replied'],
+  [
+    ASYNC,
+    `${ASYNC}servers: 5\nwriteSafety: { minReplicasToWrite: 1 }`,
+    'loses all writes until the partition heals, if enough replicas are isolated with it',
+  ],
+  ['servers: 5', '', 'reads and writes stop while each of the 2 remaining replicas restarts: about 4 to 12 s each'],
+  [`${ASYNC}servers: 5`, ASYNC, 'first apply `writeSafety: { minReplicasToWrite: 1 }`'],
 ])('the change from %s to %s reads "%s"', (before, after, phrase) => {
   expect(textOf(before, after).replaceAll(/\s+/g, ' ')).toContain(phrase);
 });
