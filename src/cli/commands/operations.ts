@@ -1,20 +1,28 @@
 // The syntax and help of the commands that inspect and maintain a running topology.
 
+import { Option } from '@commander-js/extra-typings';
 import { EXIT } from '../shared/command.js';
 import { clusterCommand, parseDuration, requestTimeout, topologyCommand, YES } from './subcommand.js';
 
 export const verifyCommand = topologyCommand('verify', {
   summary: 'Runs the verification Job in the cluster, and shows the result',
-  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--keep] [--timeout TIME]',
+  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--drill KIND] [--keep] [--timeout TIME]',
   notes: [
     "First checks that every object of the topology exists. With FILE, it then runs the verification Job that synth would write. With NAME, it runs a copy of the topology's newest verification Job. The Job is deleted when it finishes, or on Ctrl-C. Uses your kubectl (or KUBECTL).",
   ],
   examples: [
     { command: 'verify charts/production.yaml', meaning: 'after kubectl apply' },
     { command: 'verify production -n caches --json', meaning: 'print only the report' },
+    { command: 'verify production --drill switchover', meaning: 'also move the master' },
   ],
   failure: EXIT.unknown,
 })
+  .addOption(
+    new Option('--drill <KIND>', 'after the checks, run a failover drill: switchover or observe').choices([
+      'switchover',
+      'observe',
+    ] as const),
+  )
   .option('--keep', 'keep the Job and its log')
   .option(
     '--timeout <TIME>',

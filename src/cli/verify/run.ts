@@ -10,7 +10,11 @@ import {
   type VerificationEvent,
   type VerificationReport,
 } from '../../contract/verification.js';
-import { DEFAULT_READY_TIMEOUT_SECONDS } from '../../contract/verification-limits.js';
+import {
+  DEFAULT_READY_TIMEOUT_SECONDS,
+  DRILL_ALLOWANCE_MS,
+  DRILL_LIMIT_SECONDS,
+} from '../../contract/verification-limits.js';
 import type { verifyCommand } from '../commands/operations.js';
 import { EXIT, interruptible, type OptionsOf } from '../shared/command.js';
 import type { Kubectl } from '../shared/kubectl.js';
@@ -37,6 +41,8 @@ export interface VerifyOptions {
   readonly line: (text: string) => void;
   /** How long to wait for the objects, and then for readiness, in ms. @default - the Job's `readyTimeout` */
   readonly timeout?: number;
+  /** The failover drill to run after the checks. @default - none, even if the topology's Job has a drill */
+  readonly drill?: keyof typeof DRILL_LIMIT_SECONDS;
 }
 
 export interface VerifyResult {
@@ -49,10 +55,10 @@ export interface VerifyResult {
 }
 
 export async function run(operand: string, options: OptionsOf<typeof verifyCommand>): Promise<number> {
-  const { json, keep = false, timeout } = options;
+  const { json, keep = false, timeout, drill } = options;
   const target = targetOf(operand, options);
   const { report, why, job } = await interruptible((signal) =>
-    withProgress(json, (line) => verifyInCluster(target, { signal, keep, line, timeout })),
+    withProgress(json, (line) => verifyInCluster(target, { signal, keep, line, timeout, drill })),
   );
   const exitCode = report?.exitCode ?? EXIT.unknown;
   if (json) {
@@ -83,7 +89,8 @@ async function verifyInCluster(target: Target, options: VerifyOptions): Promise<
   for (const { found, fix } of failed)
     options.line(checkLine('FAIL', 'objects', `${found}\nto fix: ${fix}`.replaceAll('\n', '\n      ')));
   if (failed.length > 0) return { report: reportOf(target.name, startedAt, failed) };
-  const run = anotherRun(options.timeout === undefined ? job : withReadyTimeout(job, timeout), target.name);
+  const timed = options.timeout === undefined ? job : withReadyTimeout(job, timeout);
+  const run = anotherRun(withDrill(timed, options.drill), target.name);
   const missing = await missingOf(needs, kubectl, options.signal);
   const created = [run, ...missing];
   const name = run.metadata.name;
@@ -152,7 +159,7 @@ const OBJECT_POLL_MS = 2000;
 async function checkObjects(
   target: Target,
   planned: readonly KubeObject[],
-  { signal, timeout, line }: Required<VerifyOptions>,
+  { signal, timeout, line }: VerifyOptions & { readonly timeout: number },
 ): Promise<CheckReport[]> {
   const began = Date.now();
   let waitingFor: string | undefined;
@@ -226,6 +233,20 @@ function withReadyTimeout(job: KubeObject, ms: number): KubeObject {
   const spec = copy.spec as JobSpec;
   if (spec.activeDeadlineSeconds) spec.activeDeadlineSeconds += (ms - readyTimeoutOf(job)) / 1000;
   Object.assign(readyTimeoutVariable(copy) ?? {}, { value: String(ms / 1000) });
+  return copy;
+}
+
+/** Returns a copy of the verification Job that runs this drill, or none. The Job's own drill keeps its `limit`. */
+function withDrill(job: KubeObject, drill: VerifyOptions['drill']): KubeObject {
+  const copy = structuredClone(job);
+  const spec = copy.spec as JobSpec;
+  const [container] = spec.template.spec?.containers ?? [];
+  const mode = container?.env?.find(({ name }) => name === 'MODE');
+  if (!container || !mode || mode.value === drill) return copy;
+  mode.value = drill ?? 'verify';
+  container.env = container.env?.filter(({ name }) => name !== 'DRILL_LIMIT');
+  if (drill && spec.activeDeadlineSeconds)
+    spec.activeDeadlineSeconds += DRILL_LIMIT_SECONDS[drill] + DRILL_ALLOWANCE_MS / 1000;
   return copy;
 }
 

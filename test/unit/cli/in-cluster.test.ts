@@ -1,11 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Duration } from 'cdk8s';
 import type { JobSpec } from 'kubernetes-types/batch/v1.js';
 import { describe, expect, test } from 'vitest';
 import type { KubeObject, Resource } from '../../../src/cli/shared/kubernetes.js';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { anotherRun, verificationOf } from '../../../src/cli/verify/run.js';
 import { labels as labelsOf } from '../../../src/contract/names.js';
+import { Drill } from '../../../src/index.js';
 import { MAIN } from './command.js';
 import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 import { observed } from './support/observed.js';
@@ -319,6 +321,26 @@ describe('verify', () => {
     const [job] = JSON.parse(standIn.calls.find(({ stdin }) => stdin)?.stdin ?? '').items;
     expect(Object.keys(job).sort()).toEqual(['apiVersion', 'kind', 'metadata', 'spec']);
     expect(job.spec.template.spec).toEqual((jobs[1] as unknown as JobObject).spec.template.spec);
+  });
+
+  test.each([
+    ['cache.yaml', [], { MODE: 'verify' }, 0],
+    ['cache', [], { MODE: 'verify' }, 0],
+    ['cache', ['--drill', 'switchover'], { MODE: 'switchover', DRILL_LIMIT: '20' }, 0],
+    ['cache.yaml', ['--drill', 'observe'], { MODE: 'observe' }, 300],
+  ])('runs a drill only if the command asks for it: %s %j', async (operand, flags, expected, addedSeconds) => {
+    const drill = Drill.switchover({ limit: Duration.seconds(20) });
+    const deployed = verificationOf({ name: 'cache', verification: { drill } }).job;
+    const standIn = new FakeKubectl(
+      { ...VERIFY, 'get jobs,statefulsets': { out: json({ items: [deployed] }) } },
+      { 'cache.yaml': 'verification: { drill: { switchover: { limit: 20s } } }\n' },
+    );
+    await standIn.run('verify', operand, ...flags);
+    const spec: JobSpec = JSON.parse(standIn.calls.find(({ stdin }) => stdin)?.stdin ?? '').items.at(-1).spec;
+    const env = spec.template.spec?.containers[0]?.env?.filter(({ name }) => /^(MODE|DRILL_LIMIT)$/.test(name)) ?? [];
+    expect(Object.fromEntries(env.map(({ name, value }) => [name, value]))).toEqual(expected);
+    const { activeDeadlineSeconds = 0 } = deployed.spec as JobSpec;
+    expect(spec.activeDeadlineSeconds).toBeGreaterThanOrEqual(activeDeadlineSeconds + addedSeconds);
   });
 
   test('fails if there is no Job to rerun', async () => {

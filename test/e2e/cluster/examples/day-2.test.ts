@@ -44,7 +44,7 @@ it('the verification runs again, and its drill moves the master', async () => {
   expect(await shell.must(example('docs/verification.md', 'verify production'))).toContain('healthy');
   expect(await shell.must(example('docs/verification.md', 'delete job'))).toMatch(/deleted.*job\S+ created/s);
   await shell.must('kubectl wait job --all --for=condition=complete --timeout=2m');
-  await shell.must(example('docs/verification.md', 'mkdir drill'));
+  await shell.must(example('docs/verification.md', '--drill'));
   expect(await healthy()).not.toContain('production-0 is master');
 });
 
