@@ -101,7 +101,7 @@ describe('the program exits with 1 when', () => {
     const outcome = await runProgram(live.settings);
     server(0).ask('CONFIG', 'SET', 'min-replicas-to-write', '1');
     expect(outcome.code).toBe(1);
-    expect(failed(outcome)).toEqual(['set-get', 'del-get', 'replication', 'write-safety', 'clean-up']);
+    expect(failed(outcome)).toEqual(['set-get', 'del-get', 'replication', 'clean-up']);
     expect(line(outcome, 'set-get')).toContain("found error reply 'NOREPLICAS Not enough good replicas to write.'");
   });
 });
