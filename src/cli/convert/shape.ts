@@ -1,7 +1,7 @@
 import { sizeText } from '../../constructs/schema/quantities.js';
 import { MIN_MEMORY, maxmemoryBounds } from '../../constructs/server/memory-budget.js';
 import { majority } from '../../constructs/topology/props/members.js';
-import { isExposed } from '../../constructs/topology/props/tls.js';
+import { isExposed } from '../../constructs/topology/props/plain-text.js';
 import { Engine, type EngineKind, OLDEST_VERSION } from '../../contract/engine/engine.js';
 import { isAtLeast } from '../../contract/versions/version.js';
 import type { TopologyDraft } from './draft.js';

@@ -28,7 +28,7 @@ import {
   addSentinels,
   addServers,
 } from './parts/workloads.js';
-import { mayBeExposed } from './props/tls.js';
+import { mayBeExposed } from './props/plain-text.js';
 import type { RedisSentinelProps } from './props.js';
 import { type RedisSentinelAttributes, RedisSentinelReference } from './redis-sentinel-reference.js';
 import { SUMMARY_ANNOTATION, summaryOf } from './summary.js';

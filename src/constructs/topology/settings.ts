@@ -12,6 +12,7 @@ import { type MetricsSettings, metricsRules, resolveMetrics } from './props/metr
 import { type NamingSettings, namingRules, resolveNaming } from './props/naming.js';
 import { type NetworkSettings, networkRules, resolveNetwork } from './props/network.js';
 import { type PersistenceSettings, persistenceRules, resolvePersistence } from './props/persistence.js';
+import { plainTextRules } from './props/plain-text.js';
 import { type PodSettings, podRules, resolvePods } from './props/pods.js';
 import { type ProfileSettings, resolveProfile } from './props/profile.js';
 import { type RedisSettings, redisRules, resolveRedis } from './props/redis.js';
@@ -19,7 +20,7 @@ import { resourceRules } from './props/resource-rules.js';
 import { dataSizeRules, type ResourceSettings, resolveResources } from './props/resources.js';
 import { lagRules, resolveSafety, type SafetySettings, strictRules, writeSafetyRules } from './props/safety.js';
 import { resolveStandby, type StandbySettings, standbyRules } from './props/standby.js';
-import { plainTextRules, type TlsSettings, tlsRules } from './props/tls.js';
+import { type TlsSettings, tlsRules } from './props/tls.js';
 import { resolveVerification, type VerificationSettings, verificationRules } from './props/verification.js';
 import type { NamedProps } from './props.js';
 

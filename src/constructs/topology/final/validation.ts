@@ -4,7 +4,7 @@ import { OWN_LABELS } from '../../../contract/names.js';
 import { outdatedImages, outdatedImageText } from '../../../contract/versions/outdated.js';
 import type { ManagedObject } from '../../kube/managed-object.js';
 import { allContainers } from '../../kube/pod-runtime.js';
-import { ALLOW_PLAIN_TEXT, isExposed } from '../props/tls.js';
+import { ALLOW_PLAIN_TEXT, isExposed } from '../props/plain-text.js';
 import { today } from '../warnings.js';
 import { fixed } from './comparison.js';
 import { breakingChanges } from './object-rules.js';

@@ -11,9 +11,7 @@ import {
   type TlsOptions,
   type TlsSecretOptions,
 } from '../../tls/tls.js';
-import type { AccessSettings } from './access.js';
 import type { NamingSettings } from './naming.js';
-import type { StandbySettings } from './standby.js';
 
 /** The TLS props of a topology. */
 export interface TlsProps {
@@ -86,36 +84,6 @@ export const tlsKeys: EntriesOf<TlsProps> = {
   ),
   allowPlainText: flag(),
 };
-
-/** The second half of the fix for each connection that would leave the cluster unencrypted. */
-export const ALLOW_PLAIN_TEXT = "or set 'allowPlainText: true' if that network is private";
-
-/** Whether a Service of this type can be reached from outside the cluster. */
-export function isExposed(type: string | undefined): boolean {
-  return type === 'LoadBalancer' || type === 'NodePort';
-}
-
-/** Whether connections from outside the cluster are encrypted, or need not be. A transition still accepts plain text. */
-export function mayBeExposed({ tls, allowPlainText = false }: TlsSettings): boolean {
-  return allowPlainText || (tls !== undefined && tls.transition === undefined);
-}
-
-export function* plainTextRules(settings: TlsSettings & AccessSettings & StandbySettings): Generator<Violation> {
-  const { tls, allowPlainText, access, standbyOf } = settings;
-  const refusal = (path: string[], fix: string): Violation => ({
-    path,
-    message: `'${path.join('.')}' would send passwords and data out of the cluster unencrypted. ${fix}, ${ALLOW_PLAIN_TEXT}.`,
-  });
-  const fix = tls ? "Finish 'tls.transition' first" : "Set 'tls'";
-  if (!mayBeExposed(settings)) {
-    for (const name of ['master', 'read'] as const)
-      if (isExposed(access[name]?.type)) yield refusal(['access', name], fix);
-    if (access.external) yield refusal(['access', 'external'], fix);
-    if (standbyOf) yield refusal(['standbyOf'], standbyOf.tls ? fix : `${fix}, and add 'standbyOf.tls'`);
-  } else if (standbyOf && !standbyOf.tls && !allowPlainText) {
-    yield refusal(['standbyOf'], "Set 'standbyOf.tls'");
-  }
-}
 
 /** The shortest certificate lifetime that cert-manager accepts. */
 const MIN_DURATION_S = 3600;
