@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application-config-ca54d8ff
+  name: application-config-772b4344
 data:
   launch.sh: |
     #!/bin/sh
@@ -296,7 +296,7 @@ data:
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
-    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -696,10 +696,10 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-db47d53e
-      ConfigMap/application-agent-b3f9dfd4
-      ConfigMap/application-agent-445617bb
-      ConfigMap/application-config-ca54d8ff
+      ConfigMap/application-agent-a6c86100
+      ConfigMap/application-agent-82c0f2e9
+      ConfigMap/application-agent-91fe0ae8
+      ConfigMap/application-config-772b4344
       ConfigMap/application-gateway-8a1bb600
       ConfigMap/application-internal-auth-b2f090bc
       Job.batch/application-internal-auth-a386b238
@@ -1165,13 +1165,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: application-config-ca54d8ff
+                  name: application-config-772b4344
               - configMap:
-                  name: application-agent-db47d53e
+                  name: application-agent-a6c86100
               - configMap:
-                  name: application-agent-b3f9dfd4
+                  name: application-agent-82c0f2e9
               - configMap:
-                  name: application-agent-445617bb
+                  name: application-agent-91fe0ae8
               - configMap:
                   name: application-gateway-8a1bb600
         - name: internal-auth

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-config-6787d0c0
+  name: cache-config-a6eff072
 data:
   launch.sh: |
     #!/bin/sh
@@ -289,7 +289,7 @@ data:
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
-    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -832,17 +832,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-db47d53e
-      ConfigMap/cache-agent-b3f9dfd4
-      ConfigMap/cache-agent-445617bb
+      ConfigMap/cache-agent-a6c86100
+      ConfigMap/cache-agent-82c0f2e9
+      ConfigMap/cache-agent-91fe0ae8
       ConfigMap/cache-auth-b2f090bc
-      ConfigMap/cache-config-6787d0c0
+      ConfigMap/cache-config-a6eff072
       ConfigMap/cache-internal-auth-b2f090bc
-      ConfigMap/cache-verify-634557ee
-      ConfigMap/cache-verify-3d361263
+      ConfigMap/cache-verify-7e9ac08a
+      ConfigMap/cache-verify-cfb0f548
       Job.batch/cache-auth-7bcbb66a
       Job.batch/cache-internal-auth-f3457367
-      Job.batch/cache-verify-6bf8c337
+      Job.batch/cache-verify-b1ec9145
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -1239,13 +1239,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-config-6787d0c0
+                  name: cache-config-a6eff072
               - configMap:
-                  name: cache-agent-db47d53e
+                  name: cache-agent-a6c86100
               - configMap:
-                  name: cache-agent-b3f9dfd4
+                  name: cache-agent-82c0f2e9
               - configMap:
-                  name: cache-agent-445617bb
+                  name: cache-agent-91fe0ae8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1540,7 +1540,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-6bf8c337
+  name: cache-verify-b1ec9145
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1553,7 +1553,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-1b8646e9
+        cdk8s-redis-sentinel/verifies: cache-1abc704a
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
@@ -1636,9 +1636,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-634557ee
+                  name: cache-verify-7e9ac08a
               - configMap:
-                  name: cache-verify-3d361263
+                  name: cache-verify-cfb0f548
         - name: password
           secret:
             defaultMode: 288

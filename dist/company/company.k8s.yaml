@@ -25,7 +25,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-config-ca54d8ff
+  name: company-config-772b4344
 data:
   launch.sh: |
     #!/bin/sh
@@ -298,7 +298,7 @@ data:
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
-    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -865,18 +865,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-db47d53e
-      ConfigMap/company-agent-b3f9dfd4
-      ConfigMap/company-agent-445617bb
+      ConfigMap/company-agent-a6c86100
+      ConfigMap/company-agent-82c0f2e9
+      ConfigMap/company-agent-91fe0ae8
       ConfigMap/company-auth-b2f090bc
-      ConfigMap/company-config-ca54d8ff
+      ConfigMap/company-config-772b4344
       ConfigMap/company-gateway-8a1bb600
       ConfigMap/company-internal-auth-b2f090bc
-      ConfigMap/company-verify-634557ee
-      ConfigMap/company-verify-3d361263
+      ConfigMap/company-verify-7e9ac08a
+      ConfigMap/company-verify-cfb0f548
       Job.batch/company-auth-bd7d073d
       Job.batch/company-internal-auth-8606f81c
-      Job.batch/company-verify-b4057715
+      Job.batch/company-verify-f7eb67df
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1369,13 +1369,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-config-ca54d8ff
+                  name: company-config-772b4344
               - configMap:
-                  name: company-agent-db47d53e
+                  name: company-agent-a6c86100
               - configMap:
-                  name: company-agent-b3f9dfd4
+                  name: company-agent-82c0f2e9
               - configMap:
-                  name: company-agent-445617bb
+                  name: company-agent-91fe0ae8
               - configMap:
                   name: company-gateway-8a1bb600
         - name: internal-auth
@@ -1690,7 +1690,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-b4057715
+  name: company-verify-f7eb67df
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1703,7 +1703,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-7f462f01
+        cdk8s-redis-sentinel/verifies: company-8bd6e6b8
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
@@ -1793,9 +1793,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-634557ee
+                  name: company-verify-7e9ac08a
               - configMap:
-                  name: company-verify-3d361263
+                  name: company-verify-cfb0f548
         - name: password
           secret:
             defaultMode: 288

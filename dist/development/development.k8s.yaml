@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-config-fac24c82
+  name: development-config-f04e30fd
 data:
   launch.sh: |
     #!/bin/sh
@@ -296,7 +296,7 @@ data:
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
-    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -715,16 +715,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-db47d53e
-      ConfigMap/development-agent-b3f9dfd4
-      ConfigMap/development-agent-445617bb
-      ConfigMap/development-config-fac24c82
+      ConfigMap/development-agent-a6c86100
+      ConfigMap/development-agent-82c0f2e9
+      ConfigMap/development-agent-91fe0ae8
+      ConfigMap/development-config-f04e30fd
       ConfigMap/development-gateway-8a1bb600
       ConfigMap/development-internal-auth-b2f090bc
-      ConfigMap/development-verify-634557ee
-      ConfigMap/development-verify-3d361263
+      ConfigMap/development-verify-7e9ac08a
+      ConfigMap/development-verify-cfb0f548
       Job.batch/development-internal-auth-befa4f38
-      Job.batch/development-verify-f97b5633
+      Job.batch/development-verify-cd869396
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1189,13 +1189,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-config-fac24c82
+                  name: development-config-f04e30fd
               - configMap:
-                  name: development-agent-db47d53e
+                  name: development-agent-a6c86100
               - configMap:
-                  name: development-agent-b3f9dfd4
+                  name: development-agent-82c0f2e9
               - configMap:
-                  name: development-agent-445617bb
+                  name: development-agent-91fe0ae8
               - configMap:
                   name: development-gateway-8a1bb600
         - name: internal-auth
@@ -1502,7 +1502,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-f97b5633
+  name: development-verify-cd869396
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1515,7 +1515,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-08136518
+        cdk8s-redis-sentinel/verifies: development-4fc12c93
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development
@@ -1600,9 +1600,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-634557ee
+                  name: development-verify-7e9ac08a
               - configMap:
-                  name: development-verify-3d361263
+                  name: development-verify-cfb0f548
         - name: password
           secret:
             defaultMode: 288

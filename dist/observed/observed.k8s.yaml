@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-config-a15913b3
+  name: observed-config-a17b06aa
 data:
   launch.sh: |
     #!/bin/sh
@@ -294,7 +294,7 @@ data:
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
-    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -741,17 +741,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-db47d53e
-      ConfigMap/observed-agent-b3f9dfd4
-      ConfigMap/observed-agent-445617bb
-      ConfigMap/observed-config-a15913b3
+      ConfigMap/observed-agent-a6c86100
+      ConfigMap/observed-agent-82c0f2e9
+      ConfigMap/observed-agent-91fe0ae8
+      ConfigMap/observed-config-a17b06aa
       ConfigMap/observed-gateway-8a1bb600
       ConfigMap/observed-internal-auth-b2f090bc
       ConfigMap/observed-proxy-62dee08c
-      ConfigMap/observed-verify-634557ee
-      ConfigMap/observed-verify-3d361263
+      ConfigMap/observed-verify-7e9ac08a
+      ConfigMap/observed-verify-cfb0f548
       Job.batch/observed-internal-auth-d29304c7
-      Job.batch/observed-verify-e4a6a69b
+      Job.batch/observed-verify-06db1629
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1266,13 +1266,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-a15913b3
+                  name: observed-config-a17b06aa
               - configMap:
-                  name: observed-agent-db47d53e
+                  name: observed-agent-a6c86100
               - configMap:
-                  name: observed-agent-b3f9dfd4
+                  name: observed-agent-82c0f2e9
               - configMap:
-                  name: observed-agent-445617bb
+                  name: observed-agent-91fe0ae8
               - configMap:
                   name: observed-gateway-8a1bb600
         - name: internal-auth
@@ -5257,7 +5257,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-e4a6a69b
+  name: observed-verify-06db1629
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5270,7 +5270,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-75b77de0 observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-a2445d9d observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
@@ -5359,9 +5359,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-634557ee
+                  name: observed-verify-7e9ac08a
               - configMap:
-                  name: observed-verify-3d361263
+                  name: observed-verify-cfb0f548
         - name: password
           secret:
             defaultMode: 288

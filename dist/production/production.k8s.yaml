@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-config-ca54d8ff
+  name: production-config-772b4344
 data:
   launch.sh: |
     #!/bin/sh
@@ -296,7 +296,7 @@ data:
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
-    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -696,16 +696,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-db47d53e
-      ConfigMap/production-agent-b3f9dfd4
-      ConfigMap/production-agent-445617bb
-      ConfigMap/production-config-ca54d8ff
+      ConfigMap/production-agent-a6c86100
+      ConfigMap/production-agent-82c0f2e9
+      ConfigMap/production-agent-91fe0ae8
+      ConfigMap/production-config-772b4344
       ConfigMap/production-gateway-8a1bb600
       ConfigMap/production-internal-auth-b2f090bc
-      ConfigMap/production-verify-634557ee
-      ConfigMap/production-verify-3d361263
+      ConfigMap/production-verify-7e9ac08a
+      ConfigMap/production-verify-cfb0f548
       Job.batch/production-internal-auth-72d3f214
-      Job.batch/production-verify-e0f3d3cd
+      Job.batch/production-verify-ab54ec59
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1169,13 +1169,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-config-ca54d8ff
+                  name: production-config-772b4344
               - configMap:
-                  name: production-agent-db47d53e
+                  name: production-agent-a6c86100
               - configMap:
-                  name: production-agent-b3f9dfd4
+                  name: production-agent-82c0f2e9
               - configMap:
-                  name: production-agent-445617bb
+                  name: production-agent-91fe0ae8
               - configMap:
                   name: production-gateway-8a1bb600
         - name: internal-auth
@@ -1482,7 +1482,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-e0f3d3cd
+  name: production-verify-ab54ec59
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1495,7 +1495,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-03cf8c50
+        cdk8s-redis-sentinel/verifies: production-0520512a
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
@@ -1580,9 +1580,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-634557ee
+                  name: production-verify-7e9ac08a
               - configMap:
-                  name: production-verify-3d361263
+                  name: production-verify-cfb0f548
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-config-fac24c82
+  name: quickstart-config-f04e30fd
 data:
   launch.sh: |
     #!/bin/sh
@@ -296,7 +296,7 @@ data:
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
-    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -839,18 +839,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-db47d53e
-      ConfigMap/quickstart-agent-b3f9dfd4
-      ConfigMap/quickstart-agent-445617bb
+      ConfigMap/quickstart-agent-a6c86100
+      ConfigMap/quickstart-agent-82c0f2e9
+      ConfigMap/quickstart-agent-91fe0ae8
       ConfigMap/quickstart-auth-b2f090bc
-      ConfigMap/quickstart-config-fac24c82
+      ConfigMap/quickstart-config-f04e30fd
       ConfigMap/quickstart-gateway-8a1bb600
       ConfigMap/quickstart-internal-auth-b2f090bc
-      ConfigMap/quickstart-verify-634557ee
-      ConfigMap/quickstart-verify-3d361263
+      ConfigMap/quickstart-verify-7e9ac08a
+      ConfigMap/quickstart-verify-cfb0f548
       Job.batch/quickstart-auth-c568157f
       Job.batch/quickstart-internal-auth-091cb2c8
-      Job.batch/quickstart-verify-bc20c081
+      Job.batch/quickstart-verify-2cc8b9fa
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1317,13 +1317,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-config-fac24c82
+                  name: quickstart-config-f04e30fd
               - configMap:
-                  name: quickstart-agent-db47d53e
+                  name: quickstart-agent-a6c86100
               - configMap:
-                  name: quickstart-agent-b3f9dfd4
+                  name: quickstart-agent-82c0f2e9
               - configMap:
-                  name: quickstart-agent-445617bb
+                  name: quickstart-agent-91fe0ae8
               - configMap:
                   name: quickstart-gateway-8a1bb600
         - name: internal-auth
@@ -1632,7 +1632,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-bc20c081
+  name: quickstart-verify-2cc8b9fa
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1645,7 +1645,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-b6d4ad82
+        cdk8s-redis-sentinel/verifies: quickstart-eca397e3
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart
@@ -1730,9 +1730,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-634557ee
+                  name: quickstart-verify-7e9ac08a
               - configMap:
-                  name: quickstart-verify-3d361263
+                  name: quickstart-verify-cfb0f548
         - name: password
           secret:
             defaultMode: 288

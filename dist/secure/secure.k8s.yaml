@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-config-e3113586
+  name: secure-config-b032be5b
 data:
   launch.sh: |
     #!/bin/sh
@@ -312,7 +312,7 @@ data:
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
-    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
     user shop ~shop:* &shop:* -@all +@all -@admin -@dangerous -function -script|debug +info +role -scan -randomkey -keys -client|tracking -flushdb -flushall -swapdb -georadius -georadiusbymember -pubsub -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex
 immutable: true
 ---
@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-db47d53e
-      ConfigMap/secure-agent-b3f9dfd4
-      ConfigMap/secure-agent-445617bb
-      ConfigMap/secure-config-e3113586
+      ConfigMap/secure-agent-a6c86100
+      ConfigMap/secure-agent-82c0f2e9
+      ConfigMap/secure-agent-91fe0ae8
+      ConfigMap/secure-config-b032be5b
       ConfigMap/secure-gateway-8a1bb600
       ConfigMap/secure-internal-auth-b2f090bc
-      ConfigMap/secure-verify-634557ee
-      ConfigMap/secure-verify-3d361263
+      ConfigMap/secure-verify-7e9ac08a
+      ConfigMap/secure-verify-cfb0f548
       Job.batch/secure-internal-auth-2b5530a2
-      Job.batch/secure-verify-1b3b951f
+      Job.batch/secure-verify-b1d19d9e
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1266,13 +1266,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-e3113586
+                  name: secure-config-b032be5b
               - configMap:
-                  name: secure-agent-db47d53e
+                  name: secure-agent-a6c86100
               - configMap:
-                  name: secure-agent-b3f9dfd4
+                  name: secure-agent-82c0f2e9
               - configMap:
-                  name: secure-agent-445617bb
+                  name: secure-agent-91fe0ae8
               - configMap:
                   name: secure-gateway-8a1bb600
         - name: internal-auth
@@ -1601,7 +1601,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-1b3b951f
+  name: secure-verify-b1d19d9e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1614,7 +1614,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-a1fe5834
+        cdk8s-redis-sentinel/verifies: secure-4a00110c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
@@ -1708,9 +1708,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-634557ee
+                  name: secure-verify-7e9ac08a
               - configMap:
-                  name: secure-verify-3d361263
+                  name: secure-verify-cfb0f548
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-a
-  name: shard-a-config-fa904e8a
+  name: shard-a-config-a440057d
 data:
   launch.sh: |
     #!/bin/sh
@@ -290,7 +290,7 @@ data:
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
-    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -690,10 +690,10 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-db47d53e
-      ConfigMap/shard-a-agent-b3f9dfd4
-      ConfigMap/shard-a-agent-445617bb
-      ConfigMap/shard-a-config-fa904e8a
+      ConfigMap/shard-a-agent-a6c86100
+      ConfigMap/shard-a-agent-82c0f2e9
+      ConfigMap/shard-a-agent-91fe0ae8
+      ConfigMap/shard-a-config-a440057d
       ConfigMap/shard-a-internal-auth-b2f090bc
       Job.batch/shard-a-internal-auth-90e819d1
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -1088,13 +1088,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-a-config-fa904e8a
+                  name: shard-a-config-a440057d
               - configMap:
-                  name: shard-a-agent-db47d53e
+                  name: shard-a-agent-a6c86100
               - configMap:
-                  name: shard-a-agent-b3f9dfd4
+                  name: shard-a-agent-82c0f2e9
               - configMap:
-                  name: shard-a-agent-445617bb
+                  name: shard-a-agent-91fe0ae8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1336,7 +1336,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-b
-  name: shard-b-config-fa904e8a
+  name: shard-b-config-a440057d
 data:
   launch.sh: |
     #!/bin/sh
@@ -1603,7 +1603,7 @@ data:
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
-    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -2003,10 +2003,10 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-db47d53e
-      ConfigMap/shard-b-agent-b3f9dfd4
-      ConfigMap/shard-b-agent-445617bb
-      ConfigMap/shard-b-config-fa904e8a
+      ConfigMap/shard-b-agent-a6c86100
+      ConfigMap/shard-b-agent-82c0f2e9
+      ConfigMap/shard-b-agent-91fe0ae8
+      ConfigMap/shard-b-config-a440057d
       ConfigMap/shard-b-internal-auth-b2f090bc
       Job.batch/shard-b-internal-auth-0faf8061
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -2401,13 +2401,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-b-config-fa904e8a
+                  name: shard-b-config-a440057d
               - configMap:
-                  name: shard-b-agent-db47d53e
+                  name: shard-b-agent-a6c86100
               - configMap:
-                  name: shard-b-agent-b3f9dfd4
+                  name: shard-b-agent-82c0f2e9
               - configMap:
-                  name: shard-b-agent-445617bb
+                  name: shard-b-agent-91fe0ae8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -2649,7 +2649,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-c
-  name: shard-c-config-fa904e8a
+  name: shard-c-config-a440057d
 data:
   launch.sh: |
     #!/bin/sh
@@ -2916,7 +2916,7 @@ data:
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
-    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +config|get +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
+    user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
 ---
 apiVersion: v1
@@ -3316,10 +3316,10 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-db47d53e
-      ConfigMap/shard-c-agent-b3f9dfd4
-      ConfigMap/shard-c-agent-445617bb
-      ConfigMap/shard-c-config-fa904e8a
+      ConfigMap/shard-c-agent-a6c86100
+      ConfigMap/shard-c-agent-82c0f2e9
+      ConfigMap/shard-c-agent-91fe0ae8
+      ConfigMap/shard-c-config-a440057d
       ConfigMap/shard-c-internal-auth-b2f090bc
       Job.batch/shard-c-internal-auth-d9686d1e
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -3714,13 +3714,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-c-config-fa904e8a
+                  name: shard-c-config-a440057d
               - configMap:
-                  name: shard-c-agent-db47d53e
+                  name: shard-c-agent-a6c86100
               - configMap:
-                  name: shard-c-agent-b3f9dfd4
+                  name: shard-c-agent-82c0f2e9
               - configMap:
-                  name: shard-c-agent-445617bb
+                  name: shard-c-agent-91fe0ae8
         - name: internal-auth
           secret:
             defaultMode: 288
