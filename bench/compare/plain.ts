@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Container, EnvVar } from 'kubernetes-types/core/v1.js';
 import { containersOf, type KubeObject, type Workload } from '../../src/cli/shared/kubernetes.js';
+import { ADMIN_USER, derivedPassword } from '../../src/redis/internal-users.js';
 
 const SCRIPT = ['/bin/sh', join(import.meta.dirname, 'plain.sh')];
 /** The agent's variables that the script reads too. */
@@ -14,6 +15,8 @@ const VARIABLES = [
   'DATA_DIR',
   'RUN_DIR',
 ];
+/** The user with which a rehearsal observes the servers. Plain Sentinel has no internal password. */
+const OBSERVER = `user ${ADMIN_USER} on >${derivedPassword('', ADMIN_USER)} ~* &* +@all`;
 /** The directives for persistence, replication, memory and timeouts, which both sides of the comparison share. */
 const SHARED_DIRECTIVES = {
   'redis.conf':
@@ -29,8 +32,8 @@ export function withoutAgent(objects: readonly KubeObject[]): KubeObject[] {
   const env: EnvVar[] = [
     ...(agent?.env ?? []).filter(({ name }) => VARIABLES.includes(name)),
     { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
-    { name: 'REDIS_SETTINGS', value: sharedDirectives(objects, 'redis.conf') },
-    { name: 'SENTINEL_SETTINGS', value: sharedDirectives(objects, 'sentinel.conf') },
+    { name: 'REDIS_SETTINGS', value: `${OBSERVER}\n${sharedDirectives(objects, 'redis.conf')}` },
+    { name: 'SENTINEL_SETTINGS', value: `${OBSERVER}\n${sharedDirectives(objects, 'sentinel.conf')}` },
   ];
   const container = (name: string): Container => ({
     name,

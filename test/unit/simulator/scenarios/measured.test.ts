@@ -38,7 +38,7 @@ describe('the cluster measurements', () => {
     expect(measuredOf(shape('profile: durable'), 'master killed')?.runs).toBeGreaterThan(0);
     expect(measuredOf(shape('profile: strict\nservers: 5'), 'master killed')).toBeUndefined();
     expect(measuredOf(shape('profile: durable\nfailover: { detectNodeLoss: false }'), 'master killed')).toBeUndefined();
-    expect(measuredOf(shape('failover: { downAfter: 1s }'), 'master killed')).toBeUndefined();
+    expect(measuredOf(shape('failover: { downAfter: 5s }'), 'master killed')).toBeUndefined();
   });
 
   it.each([

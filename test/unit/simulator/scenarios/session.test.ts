@@ -48,8 +48,8 @@ describe('a session', () => {
 
   it('accepts the YAML of a topology file, and reports the same validation errors', () => {
     expect(
-      new InteractiveSession({ ...DEFAULT_URL_STATE, yaml: 'servers: 5\nfailover: { downAfter: 1s }' }).description,
-    ).toMatch(/5 servers.*downAfter 1 s/);
+      new InteractiveSession({ ...DEFAULT_URL_STATE, yaml: 'servers: 5\nfailover: { downAfter: 5s }' }).description,
+    ).toMatch(/5 servers.*downAfter 5 s/);
     expect(() => new InteractiveSession({ ...DEFAULT_URL_STATE, yaml: 'servers: 4' })).toThrow(
       /^topology\.yaml:1:10: 'servers' must be an odd number/,
     );

@@ -14,6 +14,7 @@ describe('the simulated settings of a topology', () => {
 
   it('follow the file if it overrides the profile', () => {
     const text = [
+      'profile: async',
       'servers: 2',
       'sentinels: { separate: { count: 3 } }',
       'failover: { downAfter: 5s }',
