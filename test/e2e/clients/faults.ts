@@ -40,6 +40,7 @@ const programsOf = ({ manifest }: Deployment) => {
     ['redis', server],
     ['sentinel', server],
     ['agent', 'node'],
+    ['gateway', 'node'],
   ] as const;
 };
 
