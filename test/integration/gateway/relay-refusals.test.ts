@@ -58,20 +58,21 @@ describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
     const replica = await replicaOf(master, PEER_A, ['--replica-announce-port', `${ports.master}`]);
     await relayTo(master, {}, { ports });
     await relayTo(replica, {}, { ports, host: PEER_A });
-    const discover = async (address: string, name: string) => {
+    await master.ask('ACL', 'SETUSER', 'sentinel', 'on', '>secret', '+@all');
+    const discover = async (address: string, name: string, user?: string) => {
       const setup = [
         ['HELLO', protocol],
         ['CLIENT', 'SETNAME', name],
       ];
-      const connection = Connection.open({ host: address, port: ports.master, password: 'secret' }, { setup });
+      const connection = Connection.open({ host: address, port: ports.master, user, password: 'secret' }, { setup });
       onTestFinished(() => connection.close());
       const replies = await Promise.all([['ROLE'], ['INFO', 'replication']].map((one) => connection.send(one)));
       return JSON.stringify(replies)
         .match(new RegExp(`(?<=[,"]|port.)(${Object.values(ports).join('|')})\\b`, 'g'))
         ?.map(Number);
     };
-    expect(await discover(host, 'shop')).toEqual([ports.read, ports.read]);
-    expect(await discover(host, 'sentinel-0123abcd-cmd')).toEqual([ports.master, ports.master]);
+    for (const name of ['shop', 'agent-worker']) expect(await discover(host, name)).toEqual([ports.read, ports.read]);
+    expect(await discover(host, 'sentinel-0123abcd-cmd', 'sentinel')).toEqual([ports.master, ports.master]);
     expect(await discover(PEER_A, 'shop')).toEqual([ports.master, ports.master]);
   });
 });

@@ -122,6 +122,19 @@ describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
   });
 });
 
+it.for([
+  [['SET', 'key'], ['EXEC']],
+  [['PING'], ['EXEC', 'extra']],
+  [['NOSUCHCOMMAND'], ['EXEC']],
+])('holds a write that replies QUEUED after the aborted transaction %j', async (transaction) => {
+  const { connection, replica, isHeld } = await relayedMaster();
+  const replies = await Promise.all([['MULTI'], ...transaction].map((command) => connection.send(command)));
+  expect(replies[2]).toMatchObject({ message: expect.stringMatching(/^EXECABORT/) });
+  await stall(replica);
+  const script = "redis.call('INCR', 'key') return redis.status_reply('QUEUED')";
+  expect(await isHeld(connection.send(['EVAL', script, '0']))).toBe(true);
+});
+
 /** Starts a relay with clients that keep its shared connections open, for the given login. */
 async function busyRelay(login = ['AUTH', 'secret']) {
   const relayed = await relayedMaster(undefined, {}, EAGER);
@@ -136,8 +149,7 @@ async function busyRelay(login = ['AUTH', 'secret']) {
   onTestFinished(() => {
     isRunning = false;
   });
-  const keepBusy = async (index: number) => {
-    const client = await loggedIn();
+  const keepBusy = async (client: RawClient, index: number) => {
     for (let count = 1; isRunning; count++) {
       const replies = (await client.ask('INCR', `counter-${index}`)) + (await client.ask('GET', `counter-${index}`));
       if (isRunning && replies !== `:${count}\r\n$${`${count}`.length}\r\n${count}\r\n`)
@@ -145,7 +157,8 @@ async function busyRelay(login = ['AUTH', 'secret']) {
     }
     return 0;
   };
-  const done = Promise.all(Array.from({ length: 30 }, (_, index) => keepBusy(index)));
+  const clients = await Promise.all(Array.from({ length: 30 }, loggedIn));
+  const done = Promise.all(clients.map(keepBusy));
   const sharedIds = async () =>
     String(await relayed.master.ask('CLIENT', 'LIST')).match(/^id=\d+(?=.* name=relay-shared )/gm) ?? [];
   await until(async () => expect((await sharedIds()).length).toBeGreaterThanOrEqual(2));
@@ -231,6 +244,37 @@ describe('a shared connection', () => {
     const idle = new RawClient(master.port);
     await idle.closed();
     expect(unexpected).toEqual([]);
+  });
+
+  it('does not make WAIT block in a transaction', async () => {
+    const { loggedIn, untilShared } = await busyRelay();
+    const client = await loggedIn();
+    await untilShared(client, 'SET', 'key', '1');
+    const transaction = [['MULTI'], ['WAIT', '2', '0'], ['EXEC']].map(encode).join('');
+    expect(await client.exchange([transaction], 3)).toMatch(/^\+OK\r\n\+QUEUED\r\n\*1\r\n:\d\r\n$/);
+  });
+
+  it('does not make WAIT use its timeout twice', async () => {
+    const { master, loggedIn, untilShared } = await busyRelay();
+    const client = await loggedIn();
+    await untilShared(client, 'SET', 'key', '1');
+    await master.ask('CONFIG', 'SET', 'slowlog-log-slower-than', '0', 'slowlog-max-len', '100000');
+    expect(await client.ask('WAIT', '2', '321')).toBe(':1\r\n');
+    const log = (await master.ask('SLOWLOG', 'GET', '-1')) as [number, number, number, string[]][];
+    const timeouts = log.flatMap(([, , , [name, replicas, ms]]) => (name === 'WAIT' && replicas === '2' ? ms : []));
+    expect(timeouts.filter((ms) => ms === '321')).toHaveLength(1);
+  });
+
+  it('leaves no connection behind if a client disconnects during WAIT', async () => {
+    const { master, loggedIn, untilShared, metric } = await busyRelay();
+    const client = await loggedIn();
+    await untilShared(client, 'SET', 'key', '1');
+    const waiting = async () => `${await master.ask('CLIENT', 'LIST')}`.match(/ name= .* flags=\w*b/g) ?? [];
+    const connections = metric('relay_connections');
+    client.socket.write(encode(['WAIT', '2', '0']));
+    await until(async () => expect(await waiting()).toHaveLength(1));
+    client.socket.destroy();
+    await until(async () => expect([await waiting(), metric('relay_connections')]).toEqual([[], connections - 1]));
   });
 
   it.for([

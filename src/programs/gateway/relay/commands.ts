@@ -38,7 +38,8 @@ const CONTROL_COMMANDS = {
   discovery: ['info role'],
   multi: ['multi'],
   /** Ends a transaction. Before its session is admitted, a transaction can contain only control commands. */
-  exec: ['exec discard'],
+  exec: ['exec'],
+  discard: ['discard'],
   /** Starts a copy of the replication stream or of all commands. Confirming that copy would add to it, without end. */
   feed: ['replconf psync sync monitor'],
 };

@@ -1,8 +1,8 @@
 import { encodeCommands } from '../../../redis/encode.js';
 import { TEST_AUTH } from '../../../redis/internal-users.js';
 
-/** The Sentinels and the agents name their connections. */
-const MEMBER_NAME = /^(sentinel|agent)-/;
+/** The users of the Sentinels and the agents. */
+const MEMBER_USER = /^(sentinel|agent)(:|$)/;
 
 /** What a shared connection must send to be equal to a client's own connection. */
 export interface Setup {
@@ -14,14 +14,17 @@ export interface Setup {
 
 /** The user, protocol and database of a client's connection, according to the server's replies. */
 export class Login {
-  /** Whether the client is a Sentinel or an agent. Any client can claim that, so it must not grant anything. */
-  isMember = false;
   /** The user and the password, or nothing for a client that has not logged in. Undefined if they are unknown. */
   private credentials?: readonly string[] = [];
   private protocol = '2';
   private database = '0';
   private isUnique = false;
   private cached?: Setup;
+
+  /** Whether the client is a Sentinel or an agent. */
+  get isMember(): boolean {
+    return MEMBER_USER.test(this.credentials?.[0] ?? '');
+  }
 
   /** Undefined if no other connection can stand in for this one. */
   get setup(): Setup | undefined {
@@ -47,8 +50,7 @@ export class Login {
     if (isError) return;
     if (command === 'auth') this.credentials = args.length === 1 ? ['default', ...args] : args;
     else if (command === 'select') this.database = args[0] as string;
-    else if (command === 'client') this.isMember = MEMBER_NAME.test(args[1] ?? '');
-    else this.hello(args);
+    else if (command === 'hello') this.hello(args);
   }
 
   /** Records that the connection has, or may have, a state that this class cannot describe. */

@@ -67,6 +67,12 @@ export class ReplyTracker {
     return this.isTracking && !this.awaitsReply && !this.isInTransaction;
   }
 
+  /** Whether the next command may be queued instead of executed. */
+  get mayQueue(): boolean {
+    const last = this.runs.findLast(({ kind }) => kind === 'multi' || kind === 'exec' || kind === 'discard');
+    return last ? last.kind === 'multi' : this.isInTransaction;
+  }
+
   /** Records a request that is being sent. */
   expect(kind: CommandKind, args?: readonly string[], edit?: ReplyEditor): void {
     const { runs } = this;
@@ -134,9 +140,11 @@ export class ReplyTracker {
     // A transaction only queues the command, so the reply does not show what becomes of it.
     if (kind === 'login' && !this.isInTransaction) this.login.update(args, isError);
     else if (!isError && (kind === 'login' || kind === 'stateful')) this.login.makeUnique();
+    // A failed EXEC ends the transaction too, but a failed DISCARD does not.
+    if (kind === 'exec') this.isInTransaction = false;
     if (isError) return;
     this.hasSucceeded = true;
-    if (kind === 'multi' || kind === 'exec') this.isInTransaction = kind === 'multi';
+    if (kind === 'multi' || kind === 'discard') this.isInTransaction = kind === 'multi';
   }
 
   private isWithoutData(kind: CommandKind, bytes: Buffer, start: number, end: number): boolean {

@@ -1,3 +1,4 @@
+import { encodeCommands } from '../../../redis/encode.js';
 import { type CommandKind, isOrdinary, kindOf, touchesData } from './commands.js';
 import { type RelayPorts, withPublishedPorts } from './published-ports.js';
 import { isRefusal, type ReplyEditor, type ReplyReceiver, ReplyTracker } from './reply-tracker.js';
@@ -18,9 +19,9 @@ export interface RouterServices {
   readonly ports: RelayPorts;
   /**
    * Runs `WAIT` or `WAITAOF` for everything that the server has written so far.
-   * @param done gets the number of replicas, or Infinity if all have the writes
+   * @returns the number of replicas, or Infinity if all have the writes
    */
-  countReplicas(args: readonly string[], done: (replicas: number) => void): void;
+  countReplicas(args: readonly string[], signal: AbortSignal): Promise<number>;
 }
 
 /** The session of a router. */
@@ -31,7 +32,7 @@ export interface RouterSession {
   /** Ends the admission, unless replies are held. */
   leave(): void;
   /** Sends bytes on the client's own server connection. */
-  send(bytes: Buffer, end: number): void;
+  send(bytes: Buffer, start: number, end: number): void;
   readonly deliver: ReplyReceiver;
   /** Called when `route()` can take more bytes. */
   resume(): void;
@@ -56,7 +57,8 @@ export class Router implements Sharer {
   private largeRequest?: ValueScanner;
   /** The most replicas that are known to have the client's shared updates, which its own connection knows nothing of. */
   private replicasOfUpdates = Infinity;
-  private counting?: 'running' | 'done';
+  /** The count for the next `WAIT`: a running one, or the time that a finished one took, in milliseconds. */
+  private counting?: AbortController | number;
 
   constructor(
     private readonly session: RouterSession,
@@ -67,7 +69,12 @@ export class Router implements Sharer {
 
   /** Whether the router takes no bytes until it calls `resume()`. */
   get isWaiting(): boolean {
-    return this.sharedRequest !== undefined || this.counting === 'running';
+    return this.sharedRequest !== undefined || this.counting instanceof AbortController;
+  }
+
+  /** Stops waiting for replicas, because the client has gone. */
+  cancel(): void {
+    if (this.counting instanceof AbortController) this.counting.abort();
   }
 
   /** Makes the next command use the client's own connection, so that the server does not take that one for idle. */
@@ -85,7 +92,8 @@ export class Router implements Sharer {
       this.ownCommands = Math.max(this.ownCommands, OWN_AFTER_PIPELINE);
       return 0;
     }
-    let at = 0;
+    const start = typeof this.counting === 'number' ? this.sendCountedWait(bytes, this.counting) : 0;
+    let at = start;
     while (at < bytes.length) {
       if (session.isAdmitted && !replies.isTracking) at = bytes.length;
       else if (this.largeRequest) at = this.skipLargeRequest(this.largeRequest, bytes, at);
@@ -99,7 +107,7 @@ export class Router implements Sharer {
         else this.largeRequest = new ValueScanner();
       }
     }
-    if (at > 0) session.send(bytes, at);
+    if (at > start) session.send(bytes, start, at);
     return at;
   }
 
@@ -111,7 +119,7 @@ export class Router implements Sharer {
     if (reply) session.deliver(reply, !isRefusal(reply, 0, reply.length), sharedKind === 'lookup' ? 1 : 0);
     else if (sharedKind === 'lookup') {
       this.replies.expect(sharedKind);
-      session.send(sent, sent.length);
+      session.send(sent, 0, sent.length);
     } else session.abort();
     session.resume();
   }
@@ -151,14 +159,28 @@ export class Router implements Sharer {
   /** Before a `WAIT`, counts the replicas that have the client's shared updates. Returns whether that takes time. */
   private startsCounting(): boolean {
     this.replies.login.makeUnique();
-    if (this.replicasOfUpdates === Infinity || this.counting === 'done') return false;
-    this.counting = 'running';
-    this.services.countReplicas(request.texts(), (replicas) => {
+    if (this.replicasOfUpdates === Infinity || this.replies.mayQueue) return false;
+    const startedAt = performance.now();
+    this.counting = new AbortController();
+    void this.services.countReplicas(request.texts(), this.counting.signal).then((replicas) => {
       this.replicasOfUpdates = replicas;
-      this.counting = 'done';
+      this.counting = performance.now() - startedAt;
       this.session.resume();
     });
     return true;
+  }
+
+  /** Sends the `WAIT` at the start of `bytes` with the rest of its timeout. Returns the index after it. */
+  private sendCountedWait(bytes: Buffer, spentMs: number): number {
+    const end = request.scan(bytes, 0);
+    const args = request.texts();
+    const timeout = args.pop() as string;
+    const rest = /^[1-9]\d{0,9}$/.test(timeout) ? `${Math.max(1, Math.round(Number(timeout) - spentMs))}` : timeout;
+    const wait = encodeCommands([[...args, rest].map((text) => Buffer.from(text, 'latin1'))]);
+    this.counting = undefined;
+    this.expect('wait');
+    this.session.send(wait, 0, wait.length);
+    return end;
   }
 
   private expect(kind: CommandKind): void {
@@ -174,7 +196,6 @@ export class Router implements Sharer {
       return (reply) => withPublishedPorts(reply, ports, this.replies.login.isMember ? ports.master : ports.read);
     if (kind !== 'wait') return undefined;
     const most = this.replicasOfUpdates;
-    this.counting = undefined;
     return (reply) => reply.replace(/(?<=:)\d+(?=\r\n$)/, (count) => `${Math.min(Number(count), most)}`);
   }
 }

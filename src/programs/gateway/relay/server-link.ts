@@ -134,8 +134,14 @@ export async function askPeer(peer: Address, access: () => RelayAccess): Promise
  * Runs a client's `WAIT` or `WAITAOF` for everything that the server has written so far. Returns the number of replicas
  * in the reply, Infinity if that includes all peers, and 0 after a failure.
  */
-export async function countReplicas(path: string, access: () => RelayAccess, args: readonly string[]): Promise<number> {
+export async function countReplicas(
+  path: string,
+  access: () => RelayAccess,
+  args: readonly string[],
+  signal: AbortSignal,
+): Promise<number> {
   let connection: Connection | undefined;
+  signal.addEventListener('abort', () => connection?.close());
   try {
     const settings = access();
     connection = Connection.open(localEndpoint(path, settings));

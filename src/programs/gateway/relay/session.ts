@@ -122,6 +122,7 @@ export class Session implements RelaySession, RouterSession {
   close(): boolean {
     if (this.isClosed) return false;
     this.isClosed = true;
+    this.router.cancel();
     this.outbox.clear();
     this.setUnread(NOTHING);
     this.server.socket.destroy();
@@ -148,8 +149,8 @@ export class Session implements RelaySession, RouterSession {
     client.reset();
   }
 
-  send(bytes: Buffer, end: number): void {
-    this.server.write(bytes, 0, end);
+  send(bytes: Buffer, start: number, end: number): void {
+    this.server.write(bytes, start, end);
   }
 
   deliver = (bytes: Buffer, hasData: boolean, reads: number): void => {
@@ -204,6 +205,7 @@ export class Session implements RelaySession, RouterSession {
 
   private endRequests(): void {
     this.requestsEnded = true;
+    this.router.cancel();
     this.resume();
   }
 
@@ -219,9 +221,10 @@ export class Session implements RelaySession, RouterSession {
 
   private readonly forward = (): void => {
     this.isSubmitted = false;
-    if (this.canForward) {
+    if (this.canForward && this.unread.length > 0) {
       const { unread } = this;
       const taken = this.router.route(unread, this.maxUnread);
+      if (this.requestsEnded) this.router.cancel();
       if (taken > 0 && !this.isClosed)
         this.setUnread(taken === unread.length ? NOTHING : copyOf(unread, taken, unread.length));
     }

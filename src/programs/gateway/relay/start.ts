@@ -60,7 +60,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     path,
     ports,
     shared,
-    countReplicas: (args, done) => void countReplicas(path, access, args).then(done),
+    countReplicas: (args, signal) => countReplicas(path, access, args, signal),
     loginOverdue: async (session) => {
       needsLogin ??= ask(localEndpoint(path), ['PING']).then(
         (outcome) => outcome.kind === 'denied' && outcome.message.startsWith('NOAUTH'),
