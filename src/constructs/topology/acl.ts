@@ -213,13 +213,17 @@ function applicationPermissions(
     ...(coversAllKeys(keys, 'W') ? [] : ['flushdb', 'flushall', 'swapdb', 'georadius', 'georadiusbymember']),
     ...(channels.includes('*') ? [] : ['pubsub']),
   ];
-  const isRequested = (name: string) => chosen.some((rule) => rule === `+${name}` || rule.startsWith(`+${name}|`));
+  // The rules for subcommands are repeated, so that one subcommand does not bring the others with it.
+  const denial = (name: string) => {
+    const own = chosen.filter((rule) => rule.slice(1) === name || rule.slice(1).startsWith(`${name}|`));
+    return own.includes(`+${name}`) ? [] : [`-${name}`, ...(own.some((rule) => rule.startsWith('+')) ? own : [])];
+  };
   return [
     ...keys.flatMap(keyRules),
     ...channels.map((pattern) => `&${pattern}`),
     '-@all',
     ...chosen,
-    ...[...unconfined, ...unsafe].filter((name) => !isRequested(name)).map((name) => `-${name}`),
+    ...[...unconfined, ...unsafe].flatMap(denial),
     // Any other pattern that matches a control channel is a validation error.
     ...(channels.includes('*') && allowsPublish(chosen) ? publishExceptControlChannels() : []),
   ];

@@ -58,6 +58,16 @@ describe('ACL permissions', () => {
     expect(odd).toEqual(['%R~a:*', '~b', '-@all', '+get', '+config|get', ...unconfined]);
   });
 
+  it.each([
+    [['+@all', '+pubsub|numsub'], '-pubsub +pubsub|numsub'],
+    [['+@pubsub', '+pubsub|numsub', '+pubsub|numpat'], '-pubsub +pubsub|numsub +pubsub|numpat'],
+    [['+@all', '+pubsub|numsub', '-pubsub'], '-pubsub +pubsub|numsub -pubsub'],
+  ])('with %j include no other subcommand of PUBSUB', (commands, end) => {
+    const auth = Auth.fromSecret('x', { users: [{ name: 'odd', keys: ['odd:*'], commands }] });
+    const { odd = [] } = rights(synth({ allowHashFieldTtls: true, auth }).config, 'users.acl');
+    expect(odd.slice(-end.split(' ').length).join(' ')).toBe(end);
+  });
+
   it('do not depend on the verification Job, so that `cdkrs verify` works without one', () => {
     expect(withUsers().config).toEqual(withUsers({ verification: { compareKeys: 10 } }).config);
     expect(rights(synth().config, 'users.acl')).toHaveProperty('verification');
