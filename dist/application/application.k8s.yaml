@@ -700,7 +700,7 @@ metadata:
       ConfigMap/application-agent-82c0f2e9
       ConfigMap/application-agent-91fe0ae8
       ConfigMap/application-config-772b4344
-      ConfigMap/application-gateway-8a1bb600
+      ConfigMap/application-gateway-6e2af4f3
       ConfigMap/application-internal-auth-b2f090bc
       Job.batch/application-internal-auth-a386b238
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -1173,7 +1173,7 @@ spec:
               - configMap:
                   name: application-agent-91fe0ae8
               - configMap:
-                  name: application-gateway-8a1bb600
+                  name: application-gateway-6e2af4f3
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -870,13 +870,13 @@ metadata:
       ConfigMap/company-agent-91fe0ae8
       ConfigMap/company-auth-b2f090bc
       ConfigMap/company-config-772b4344
-      ConfigMap/company-gateway-8a1bb600
+      ConfigMap/company-gateway-6e2af4f3
       ConfigMap/company-internal-auth-b2f090bc
       ConfigMap/company-verify-7e9ac08a
       ConfigMap/company-verify-cfb0f548
       Job.batch/company-auth-bd7d073d
       Job.batch/company-internal-auth-8606f81c
-      Job.batch/company-verify-f7eb67df
+      Job.batch/company-verify-27f49204
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1377,7 +1377,7 @@ spec:
               - configMap:
                   name: company-agent-91fe0ae8
               - configMap:
-                  name: company-gateway-8a1bb600
+                  name: company-gateway-6e2af4f3
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1690,7 +1690,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-f7eb67df
+  name: company-verify-27f49204
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1703,7 +1703,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-8bd6e6b8
+        cdk8s-redis-sentinel/verifies: company-c67482ae
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

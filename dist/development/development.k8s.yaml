@@ -719,12 +719,12 @@ metadata:
       ConfigMap/development-agent-82c0f2e9
       ConfigMap/development-agent-91fe0ae8
       ConfigMap/development-config-f04e30fd
-      ConfigMap/development-gateway-8a1bb600
+      ConfigMap/development-gateway-6e2af4f3
       ConfigMap/development-internal-auth-b2f090bc
       ConfigMap/development-verify-7e9ac08a
       ConfigMap/development-verify-cfb0f548
       Job.batch/development-internal-auth-befa4f38
-      Job.batch/development-verify-cd869396
+      Job.batch/development-verify-4dd4815c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1197,7 +1197,7 @@ spec:
               - configMap:
                   name: development-agent-91fe0ae8
               - configMap:
-                  name: development-gateway-8a1bb600
+                  name: development-gateway-6e2af4f3
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1502,7 +1502,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-cd869396
+  name: development-verify-4dd4815c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1515,7 +1515,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-4fc12c93
+        cdk8s-redis-sentinel/verifies: development-4675ae7d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

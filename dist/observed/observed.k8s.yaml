@@ -745,13 +745,13 @@ metadata:
       ConfigMap/observed-agent-82c0f2e9
       ConfigMap/observed-agent-91fe0ae8
       ConfigMap/observed-config-a17b06aa
-      ConfigMap/observed-gateway-8a1bb600
+      ConfigMap/observed-gateway-6e2af4f3
       ConfigMap/observed-internal-auth-b2f090bc
       ConfigMap/observed-proxy-62dee08c
       ConfigMap/observed-verify-7e9ac08a
       ConfigMap/observed-verify-cfb0f548
       Job.batch/observed-internal-auth-d29304c7
-      Job.batch/observed-verify-06db1629
+      Job.batch/observed-verify-b63e3cd9
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1274,7 +1274,7 @@ spec:
               - configMap:
                   name: observed-agent-91fe0ae8
               - configMap:
-                  name: observed-gateway-8a1bb600
+                  name: observed-gateway-6e2af4f3
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -5257,7 +5257,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-06db1629
+  name: observed-verify-b63e3cd9
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5270,7 +5270,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-a2445d9d observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-0468d772 observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -700,12 +700,12 @@ metadata:
       ConfigMap/production-agent-82c0f2e9
       ConfigMap/production-agent-91fe0ae8
       ConfigMap/production-config-772b4344
-      ConfigMap/production-gateway-8a1bb600
+      ConfigMap/production-gateway-6e2af4f3
       ConfigMap/production-internal-auth-b2f090bc
       ConfigMap/production-verify-7e9ac08a
       ConfigMap/production-verify-cfb0f548
       Job.batch/production-internal-auth-72d3f214
-      Job.batch/production-verify-ab54ec59
+      Job.batch/production-verify-c6708801
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1177,7 +1177,7 @@ spec:
               - configMap:
                   name: production-agent-91fe0ae8
               - configMap:
-                  name: production-gateway-8a1bb600
+                  name: production-gateway-6e2af4f3
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1482,7 +1482,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-ab54ec59
+  name: production-verify-c6708801
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1495,7 +1495,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-0520512a
+        cdk8s-redis-sentinel/verifies: production-e7382e60
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

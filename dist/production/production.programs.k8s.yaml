@@ -2408,13 +2408,13 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-gateway-8a1bb600
+  name: production-gateway-6e2af4f3
 data:
   gateway.cjs: |
-    "use strict";var Ye=require("node:path");var qe=26381;var Ge=6380,H=6381;var Ke=8385;var Xe="relay.json",ze="redis.sock",Je="/drain",Qe="/heartbeat";var Ze=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var dt=require("node:events"),be=require("node:http");var ge=require("node:net"),tt=require("node:tls");function nt(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
+    "use strict";var Ye=require("node:path");var qe=26381;var Ge=6380,U=6381;var Ke=8385;var Xe="relay.json",ze="redis.sock",Je="/drain",Qe="/heartbeat";var Ze=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var dt=require("node:events"),Re=require("node:http");var ge=require("node:net"),tt=require("node:tls");function nt(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
     t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function ve({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}function rt({user:r,
     password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function st(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(r)}var Hn=1e4,
-    et=Buffer.allocUnsafe(64*1024);function Re({host:r,port:e,path:t,tls:n},s){let o=s&&{buffer:et,callback:c=>(s?.(et.subarray(0,c)),!0)},a={host:r,port:e,onread:o,
+    et=Buffer.allocUnsafe(64*1024);function be({host:r,port:e,path:t,tls:n},s){let o=s&&{buffer:et,callback:c=>(s?.(et.subarray(0,c)),!0)},a={host:r,port:e,onread:o,
     noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Hn};return t!==void 0?(0,ge.connect)({path:t,onread:o}):n?(0,tt.connect)({...a,...n}):(0,ge.connect)(a)}var Un=["E\
     CONNRESET","ECONNABORTED","EPIPE"],Wn=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Vn=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
     function it(r,e){if(r instanceof AggregateError)return Yn(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"||t==="ENOENT"?{kind:"refused",message:n,
@@ -2422,9 +2422,9 @@ data:
     map(i=>i.message).join("; "),n=r.filter(({code:i=""})=>!Wn.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:
     {kind:"silent",afterMs:e,message:t}}function ot(r,e,t){let n=new Map;r.on("connection",s=>{if(n.set(s,s.remoteAddress),s.once("close",()=>n.delete(s)),n.size<=e)return;let i=new Map;for(let[a,c]of n)
     t(a)||i.set(c,[...i.get(c)??[],a]);let[o=s]=[...i.values()].sort((a,c)=>c.length-a.length)[0]??[];n.delete(o),o.destroy()})}var at=require("node:tls"),jn=22,qn=4e3;function ct(r,e,t){let n=setTimeout(()=>r.destroy(),qn).unref();r.on("error",()=>{}),r.once("data",s=>{clearTimeout(n),r.
-    pause().unshift(s);let i=s[0]===jn,o=i?new at.TLSSocket(r,{isServer:!0,secureContext:e}):r.resume();t(o,i)})}var Gn=128,U=5e3,Kn=15e3,Xn=8192,zn=/^(::ffff:)?127\.|^::1$/;async function lt(r){let e={maxHeaderSize:Xn,connectionsCheckingInterval:2*U},t=(0,be.createServer)(
+    pause().unshift(s);let i=s[0]===jn,o=i?new at.TLSSocket(r,{isServer:!0,secureContext:e}):r.resume();t(o,i)})}var Gn=128,W=5e3,Kn=15e3,Xn=8192,zn=/^(::ffff:)?127\.|^::1$/;async function lt(r){let e={maxHeaderSize:Xn,connectionsCheckingInterval:2*W},t=(0,Re.createServer)(
     e,async(n,s)=>{let[i="/",o]=(n.url??"/").split("?",2),a=await Qn(r,{path:i,query:new URLSearchParams(o),request:n,response:s});a&&Zn(s,a)});return r.certificate&&
-    Jn(t,r.certificate),ot(t,Gn,n=>n.timeout===0),t.headersTimeout=U,t.requestTimeout=U,t.timeout=U,await(0,dt.once)(t.listen({port:r.port,host:r.host}),"listening"),
+    Jn(t,r.certificate),ot(t,Gn,n=>n.timeout===0),t.headersTimeout=W,t.requestTimeout=W,t.timeout=W,await(0,dt.once)(t.listen({port:r.port,host:r.host}),"listening"),
     t.on("error",()=>{}),t}function Jn(r,e){let[t]=r.listeners("connection"),n=s=>t?.call(r,s);r.removeAllListeners("connection").on("connection",s=>{let i=e();i?ct(
     s,i,n):n(s)})}function Qn({get:r,signedPost:e={},post:t},n){let{method:s,socket:i}=n.request;if(s==="POST"&&Object.hasOwn(e,n.path))return i.setTimeout(Kn),e[n.
     path]?.(n);if(s==="POST"&&t)return[i.remoteAddress,i.localAddress].every((c="")=>zn.test(c))?(i.setTimeout(0),t(n)):{status:403,body:"POST is only accepted from\
@@ -2432,8 +2432,8 @@ data:
     try ${Object.keys(r).join(", ")}`}}function Zn(r,{status:e,body:t,contentType:n}){r.writeHead(e,{"Content-Type":n??"text/plain; charset=utf-8",Connection:"close"}),
     r.end(t.endsWith(`
     `)?t:`${t}
-    `)}function ut(r){return{status:r===void 0?200:503,body:r??"ok"}}function pt(r){return{status:200,body:r,contentType:"text/plain; version=0.0.4; charset=utf-8"}}function W(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
-    `)}}function v(r,e,t){return{name:r,type:"gauge",help:e,samples:typeof t=="number"?[[{},t]]:t??[]}}function w(r,e,t){return{...v(r,e,t),type:"counter"}}var V=class{buckets;count=0;sum=0;constructor(e){
+    `)}function ut(r){return{status:r===void 0?200:503,body:r??"ok"}}function pt(r){return{status:200,body:r,contentType:"text/plain; version=0.0.4; charset=utf-8"}}function V(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
+    `)}}function v(r,e,t){return{name:r,type:"gauge",help:e,samples:typeof t=="number"?[[{},t]]:t??[]}}function w(r,e,t){return{...v(r,e,t),type:"counter"}}var Y=class{buckets;count=0;sum=0;constructor(e){
     this.buckets=e.map(t=>({bound:t,count:0}))}observe(e){this.count++,this.sum+=e;for(let t of this.buckets)e<=t.bound&&t.count++}family(e,t){let n=[...this.buckets.
     map(({bound:s,count:i})=>[{le:String(s)},i,"_bucket"]),[{le:"+Inf"},this.count,"_bucket"],[{},this.sum,"_sum"],[{},this.count,"_count"]];return{name:e,type:"his\
     togram",help:t,samples:n}}};function ft(r,e){return`${e.filter(({samples:n})=>n.length>0).flatMap(({name:n,type:s,help:i,samples:o})=>[`# HELP ${r}${n} ${i}`,`#\
@@ -2441,15 +2441,15 @@ data:
     `)}
     `}function er(r){let e=Object.entries(r).map(([t,n])=>`${t}="${tr(n)}"`);return e.length===0?"":`{${e.join(",")}}`}function tr(r){return r.replace(/\\/g,"\\\\").replace(
     /"/g,'\\"').replace(/\n/g,"\\n")}var Ee=require("node:fs"),Ae=require("node:path");var nr="/etc/redis-sentinel/internal-auth",pi=`${nr}/password`,rr="/etc/redis-sentinel/auth",fi=`${rr}/password`,sr="/etc/redis-sentinel/sentinel-auth",hi=`${sr}\
-    /password`;var Se="/etc/redis-sentinel/program",mi=`${Se}/backup.cjs`,yi=`${Se}/mover.cjs`,gi=`${Se}/bridge.cjs`;var ht="certificate",ir="/run/redis-sentinel-exporter",vi=`${ir}/passwords.json`,mt="sentinel.sock";var Y={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function or(r){let e;return()=>{let t=(0,Ee.readFileSync)((0,Ae.join)(r,ht),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,Ee.readFileSync)((0,Ae.join)(r,t,
-    s),"utf8");return e={folder:t,files:{cert:n(Y.cert),key:n(Y.key),ca:n(Y.ca)}},e.files}}function j(r,e){return{certificate:or(e),requiresClientCertificate:r.clients===
-    "required",acceptsPlainText:r.transition!==void 0}}var Pt=require("node:path");var yt=require("node:fs"),gt=require("node:net"),vt=require("node:path");function Te(r){return r.replace(/\.$/,"")}function Rt(r){try{let[e=[],t=[]]=(0,yt.readFileSync)(
+    /password`;var Se="/etc/redis-sentinel/program",mi=`${Se}/backup.cjs`,yi=`${Se}/mover.cjs`,gi=`${Se}/bridge.cjs`;var ht="certificate",ir="/run/redis-sentinel-exporter",vi=`${ir}/passwords.json`,mt="sentinel.sock";var j={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function or(r){let e;return()=>{let t=(0,Ee.readFileSync)((0,Ae.join)(r,ht),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,Ee.readFileSync)((0,Ae.join)(r,t,
+    s),"utf8");return e={folder:t,files:{cert:n(j.cert),key:n(j.key),ca:n(j.ca)}},e.files}}function q(r,e){return{certificate:or(e),requiresClientCertificate:r.clients===
+    "required",acceptsPlainText:r.transition!==void 0}}var Pt=require("node:path");var yt=require("node:fs"),gt=require("node:net"),vt=require("node:path");function Te(r){return r.replace(/\.$/,"")}function bt(r){try{let[e=[],t=[]]=(0,yt.readFileSync)(
     ar(r),"utf8").split(`
     `).map(s=>s.split(" ").filter(i=>(0,gt.isIP)(i)!==0));return e.length===r.servers.length&&t.length===r.sentinels.length?{servers:e,sentinels:t}:void 0}catch{return}}
-    function ar({runDir:r}){return(0,vt.join)(r,"located")}function bt(r,e){let t=(n,s)=>n.map((i,o)=>[Te(i),s[o]]);return new Map([...t(r.servers,e.servers),...t(r.
-    sentinels,e.sentinels)])}var Ct=require("node:events"),X=require("node:net");function St(r,e){let t=r+3*e;return{sentinel:t,server:t+1,read:t+2}}var cr={replyBytes:67108864,lineBytes:65536,depth:16},f=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Et=32,dr=64*1024,lr={"+":r=>r,"-":r=>({
+    function ar({runDir:r}){return(0,vt.join)(r,"located")}function Rt(r,e){let t=(n,s)=>n.map((i,o)=>[Te(i),s[o]]);return new Map([...t(r.servers,e.servers),...t(r.
+    sentinels,e.sentinels)])}var Ct=require("node:events"),z=require("node:net");function St(r,e){let t=r+3*e;return{sentinel:t,server:t+1,read:t+2}}var cr={replyBytes:67108864,lineBytes:65536,depth:16},f=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Et=32,dr=64*1024,lr={"+":r=>r,"-":r=>({
     error:r}),":":fr,"(":r=>r,",":hr,"#":r=>r==="t"?1:0,_:()=>null},ur=["$","!","="],pr={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},At=13,Tt=10,q=class{constructor(e,t=cr,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},At=13,Tt=10,G=class{constructor(e,t=cr,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let t=0;for(;t<e.length;)t=this.bulk?this.takeBulk(e,t,this.bulk):this.takeLine(e,t)}takeLine(e,t){let n=e.indexOf(
     Tt,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new f(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
     0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==At)throw new f("a line does not end in CR LF");let c=String.
@@ -2467,7 +2467,7 @@ data:
     buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>dr&&(this.buffer=Buffer.allocUnsafe(
     1024))}};function fr(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new f(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function hr(r){
     return/^[+-]?inf$/.test(r)?r.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(r)}function wt(r){if(!/^(-1|\d{1,15})$/.test(r))throw new f(
-    `'${r.slice(0,40)}' is not a length`);return Number(r)}var _t="$=!",mr="+-:_,#(",xt={"*":1,"~":1,">":1,"%":2},yr=/^(-1|\d{1,9})$/,gr=4,G=class{constructor(e){this.rewrite=e}rewrite;input="";position=0;missingValues=1;strings=[];get bufferedBytes(){
+    `'${r.slice(0,40)}' is not a length`);return Number(r)}var _t="$=!",mr="+-:_,#(",xt={"*":1,"~":1,">":1,"%":2},yr=/^(-1|\d{1,9})$/,gr=4,K=class{constructor(e){this.rewrite=e}rewrite;input="";position=0;missingValues=1;strings=[];get bufferedBytes(){
     return this.input.length}push(e){this.input+=e;let t="";for(;this.readValue();)this.missingValues===0&&(t+=this.takeReply());return t}readValue(){let{input:e,position:t}=this,
     n=e.indexOf(`\r
     `,t);if(n<0)return!1;let s=e.charAt(t),i=mr.includes(s)?-1:vr(e.slice(t,n)),o=n+2;if(_t.includes(s)&&i>=0){if(e.length<o+i+2)return!1;let a=e.slice(o,o+i),c=s===
@@ -2476,58 +2476,58 @@ data:
     entries()){if(s[a]===h)continue;let T=p+s[a];i+=`${e.slice(o,c)}${l}${T.length}\r
     ${T}\r
     `,o=d}return this.input=e.slice(t),this.position=0,this.missingValues=1,this.strings=[],i+e.slice(o,t)}};function vr(r){let[e,t]=[r.charAt(0),r.slice(1)];if((_t.
-    includes(e)||e in xt)&&yr.test(t))return Number(t);throw new f(`${JSON.stringify(r.slice(0,40))} is not RESP`)}var Rr=/^[\w.:-]*[.:][\w.:-]*$/,br=253,Sr=/^\d{1,5}$/,
+    includes(e)||e in xt)&&yr.test(t))return Number(t);throw new f(`${JSON.stringify(r.slice(0,40))} is not RESP`)}var br=/^[\w.:-]*[.:][\w.:-]*$/,Rr=253,Sr=/^\d{1,5}$/,
     Er=/^((?:master|primary)\d+:name=[^,\n]*,status=\w+,address=)([^,\n]+):(\d+)(?=,)/gm;function Ot(r,e){let t=[...r],[n=""]=r;return n==="message"||n==="pmessage"?
     t[r.length-1]=Tr(r.at(-2),r.at(-1)??"",e):r.length===1&&n.startsWith("# ")?t[0]=n.replace(Er,(s,i,o,a)=>{let c=e({host:o,port:Number(a)},"master");return`${i}${c.
-    host}:${c.port}`}):r.length===2?R(t,0,1,"master",e):Ar(t,e),t}function Ar(r,e){for(let t=0;t<r.length;t+=2){if(r[t]==="master-host"&&r[t+2]==="master-port"&&R(r,
-    t+1,t+3,"master",e),r[t]!=="name"||r[t+2]!=="ip"||r[t+4]!=="port")continue;let n=kt(r[r.indexOf("flags",t+6)+1]?.split(",")??[]),s=n&&R(r,t+3,t+5,n,e);s&&n==="r\
-    eplica"&&(r[t+1]=ve(s))}}function Tr(r,e,t){let n=e.split(" ");if(r==="+switch-master")return R(n,1,2,"master",t),R(n,3,4,"master",t),n.join(" ");let s=kt(n.slice(
-    0,1)),i=s&&R(n,2,3,s,t);return i&&s==="replica"&&(n[1]=ve(i)),n[4]==="@"&&R(n,6,7,"master",t),n.join(" ")}function kt(r){return r.includes("master")||r.includes(
-    "primary")?"master":r.includes("slave")||r.includes("replica")?"replica":r.includes("sentinel")?"sentinel":void 0}function R(r,e,t,n,s){let[i="",o=""]=[r[e],r[t]];
-    if(i.length>br||!Rr.test(i)||!Sr.test(o))return;let a=s({host:i,port:Number(o)},n);return r[e]=a.host,r[t]=String(a.port),a}var wr={master:6379,replica:H,sentinel:26379},
-    xe=({host:r},e)=>({host:r,port:wr[e]});function Lt(r,e){let t=new Map([...bt(r,e)].map(([n,s])=>[s,n]));return({host:n,port:s},i)=>xe({host:t.get(n)??n,port:s},
+    host}:${c.port}`}):r.length===2?b(t,0,1,"master",e):Ar(t,e),t}function Ar(r,e){for(let t=0;t<r.length;t+=2){if(r[t]==="master-host"&&r[t+2]==="master-port"&&b(r,
+    t+1,t+3,"master",e),r[t]!=="name"||r[t+2]!=="ip"||r[t+4]!=="port")continue;let n=kt(r[r.indexOf("flags",t+6)+1]?.split(",")??[]),s=n&&b(r,t+3,t+5,n,e);s&&n==="r\
+    eplica"&&(r[t+1]=ve(s))}}function Tr(r,e,t){let n=e.split(" ");if(r==="+switch-master")return b(n,1,2,"master",t),b(n,3,4,"master",t),n.join(" ");let s=kt(n.slice(
+    0,1)),i=s&&b(n,2,3,s,t);return i&&s==="replica"&&(n[1]=ve(i)),n[4]==="@"&&b(n,6,7,"master",t),n.join(" ")}function kt(r){return r.includes("master")||r.includes(
+    "primary")?"master":r.includes("slave")||r.includes("replica")?"replica":r.includes("sentinel")?"sentinel":void 0}function b(r,e,t,n,s){let[i="",o=""]=[r[e],r[t]];
+    if(i.length>Rr||!br.test(i)||!Sr.test(o))return;let a=s({host:i,port:Number(o)},n);return r[e]=a.host,r[t]=String(a.port),a}var wr={master:6379,replica:U,sentinel:26379},
+    xe=({host:r},e)=>({host:r,port:wr[e]});function Lt(r,e){let t=new Map([...Rt(r,e)].map(([n,s])=>[s,n]));return({host:n,port:s},i)=>xe({host:t.get(n)??n,port:s},
     i)}function Nt(r,e){return(t,n)=>{let s=e.map(({servers:l,sentinels:p})=>n==="sentinel"?p:l),i=Math.max(...s.map(l=>l.findIndex(p=>Te(p)===t.host)));if(i<0)return t;
     let{sentinel:o,server:a,read:c}=St(r.firstPort,i),d={sentinel:o,master:a,replica:r.hasReadPorts?c:a};return{host:r.host,port:d[n]}}}var It=require("node:tls"),_=class{constructor(e,t,n){this.options=e;this.handshakeTimeoutMs=t;this.onSecure=n}options;handshakeTimeoutMs;onSecure;current;accept(e){
     let t=this.options.certificate();this.current?.certificate!==t&&(this.current={certificate:t,server:this.serverFor(t)}),this.current.server.emit("connection",e)}serverFor(e){
     let{requiresClientCertificate:t}=this.options,s={...{...e,minVersion:"TLSv1.2"},requestCert:t,rejectUnauthorized:!0,handshakeTimeout:this.handshakeTimeoutMs};return(0,It.createServer)(
-    s,this.onSecure).on("tlsClientError",(o,a)=>a.destroy())}};var _r=1e4,xr=50,Or=511,kr=3e5,Mt=8*1024*1024,Lr=22,K=class{constructor(e){this.options=e;let t={allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:kr};
-    this.server=(0,X.createServer)(t,n=>this.accept(n)),this.server.maxConnections=e.maxConnections,this.server.on("drop",()=>this.countLimit("connection-limit")),this.
+    s,this.onSecure).on("tlsClientError",(o,a)=>a.destroy())}};var _r=1e4,xr=50,Or=511,kr=3e5,Mt=8*1024*1024,Lr=22,X=class{constructor(e){this.options=e;let t={allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:kr};
+    this.server=(0,z.createServer)(t,n=>this.accept(n)),this.server.maxConnections=e.maxConnections,this.server.on("drop",()=>this.countLimit("connection-limit")),this.
     terminator=e.tls&&new _(e.tls,this.greetingTimeoutMs,n=>this.connect(n.on("error",()=>n.destroy()),!0))}options;dropped={"connection-limit":0,"buffer-limit":0,error:0};server;terminator;sessions=new Set;bufferedBytes=0;get connections(){
     return this.sessions.size}async listen(){let{port:e,host:t,maxConnections:n}=this.options;await(0,Ct.once)(this.server.listen({port:e,host:t,backlog:Math.max(n,
     Or)}),"listening"),this.server.on("error",()=>this.dropped.error++)}close(){this.server.close();for(let e of this.sessions)this.end(e)}get greetingTimeoutMs(){return this.
     options.greetingTimeoutMs??_r}accept(e){let t=setTimeout(()=>e.destroy(),this.greetingTimeoutMs);e.on("error",()=>e.destroy()).once("close",()=>clearTimeout(t)),
     e.once("readable",()=>{clearTimeout(t);let n=e.read();if(n===null)return void e.destroy();e.unshift(n),this.closeOnError(e,()=>{this.terminator&&n[0]===Lr?this.
-    terminator.accept(e):this.options.tls?.acceptsPlainText===!1?e.destroy():this.connect(e,!1)})})}connect(e,t){if(e.destroyed)return;let n=(0,X.connect)(this.options.
+    terminator.accept(e):this.options.tls?.acceptsPlainText===!1?e.destroy():this.connect(e,!1)})})}connect(e,t){if(e.destroyed)return;let n=(0,z.connect)(this.options.
     sentinel),s=({code:i})=>{i==="EAGAIN"?setTimeout(()=>this.connect(e,t),xr):e.destroy()};n.once("error",s).once("connect",()=>{n.off("error",s).on("error",()=>n.
-    destroy()),e.destroyed||this.closeOnError(e,()=>this.forward(e,n,t)),e.destroyed&&n.destroy()})}forward(e,t,n){let s=this.options.addressMap(n),i=new G(a=>Ot(a,
+    destroy()),e.destroyed||this.closeOnError(e,()=>this.forward(e,n,t)),e.destroyed&&n.destroy()})}forward(e,t,n){let s=this.options.addressMap(n),i=new K(a=>Ot(a,
     s)),o={client:e,sentinel:t,rewriter:i,bufferedBytes:0};this.sessions.add(o),e.on("data",a=>{t.write(a),this.limitBuffers(o)}),t.on("data",a=>{this.closeOnError(
     e,()=>e.write(i.push(a.toString("latin1")),"latin1")),this.limitBuffers(o)}),e.once("end",()=>t.end()),e.once("close",()=>this.end(o)),t.once("close",()=>{e.destroySoon();
     let a=setTimeout(()=>e.destroy(),this.greetingTimeoutMs).unref();e.once("close",()=>clearTimeout(a))}),e.resume()}countLimit(e){this.dropped[e]++,this.options.onLimit?.(
     e)}closeOnError(e,t){try{t()}catch{this.dropped.error++,e.destroy()}}limitBuffers(e){if(this.sessions.has(e)&&this.measure(e),!(this.bufferedBytes<=Mt)){for(let t of this.
     sessions)this.measure(t);for(let t of[...this.sessions].sort((n,s)=>s.bufferedBytes-n.bufferedBytes)){if(this.bufferedBytes<=Mt)return;this.countLimit("buffer-l\
     imit"),this.end(t)}}}measure(e){let t=e.client.writableLength+e.sentinel.writableLength+e.rewriter.bufferedBytes;this.bufferedBytes+=t-e.bufferedBytes,e.bufferedBytes=
-    t}end(e){this.sessions.delete(e)&&(this.bufferedBytes-=e.bufferedBytes,e.client.destroy(),e.sentinel.destroy())}};var Nr=1e3;async function Bt(r,e=W("gateway")){let{front:t,bind:n,runDir:s,holdsReplies:i}=r,o=new Map;if(!t)return o;let{external:a,members:c}=t,d={host:n,sentinel:{
-    path:(0,Pt.join)(s,mt)},tls:r.tls&&j(r.tls,s)},l=()=>{let h=Rt({...c,runDir:s});if(!h)throw new Error("The agent has not yet resolved the addresses of the membe\
-    rs.");return h},p=(h,T,$,me)=>{let ye=Ir(e,h,$);o.set(h,new K({...d,port:T,maxConnections:$,addressMap:me,onLimit:ye}))};return i&&p("internal",26379,t.maxConnections,
+    t}end(e){this.sessions.delete(e)&&(this.bufferedBytes-=e.bufferedBytes,e.client.destroy(),e.sentinel.destroy())}};var Nr=1e3;async function Bt(r,e=V("gateway")){let{front:t,bind:n,runDir:s,holdsReplies:i}=r,o=new Map;if(!t)return o;let{external:a,members:c}=t,d={host:n,sentinel:{
+    path:(0,Pt.join)(s,mt)},tls:r.tls&&q(r.tls,s)},l=()=>{let h=bt({...c,runDir:s});if(!h)throw new Error("The agent has not yet resolved the addresses of the membe\
+    rs.");return h},p=(h,T,H,me)=>{let ye=Ir(e,h,H);o.set(h,new X({...d,port:T,maxConnections:H,addressMap:me,onLimit:ye}))};return i&&p("internal",26379,t.maxConnections,
     h=>h&&r.tls?.transition?Lt(c,l()):xe),a&&p("external",qe,a.maxConnections,()=>Nt({...a,hasReadPorts:i},[c,l()])),await Promise.all([...o.values()].map(h=>h.listen())),
     o}function Ir(r,e,t){let n={"connection-limit":`Refused an ${e} client of Sentinel, because ${t} are connected. Raise the memory in resources.gateway and resour\
     ces.sentinel.`,"buffer-limit":`Closed an ${e} client of Sentinel, because its unread data has filled the buffers.`},s=new Map;return i=>{let o=performance.now();
     o-(s.get(i)??-1/0)<Nr||(s.set(i,o),r({event:`sentinel-${i}`,message:n[i]}))}}function Ft(r){return[...r.values()].reduce((e,{dropped:t})=>e+t["connection-limit"],
     0)}function Dt(r){let e=[...r].map(([n,s])=>[{clients:n},s.connections]),t=[...r].flatMap(([n,s])=>Object.entries(s.dropped).map(([i,o])=>[{clients:n,reason:i},
     o]));return[v("front_connections","Open client connections to Sentinel through the front (the gateway's Sentinel proxy).",e),w("front_dropped_connections_total",
-    "Client connections that the front (the gateway's Sentinel proxy) has closed, by reason.",t)]}var Cn=require("node:fs");function z(r){let e=0;for(let s of r){e+=16;for(let i of s)e+=16+Buffer.byteLength(i)}let t=Buffer.allocUnsafe(e),n=0;for(let s of r){n+=t.write(`*${s.length}\r
+    "Client connections that the front (the gateway's Sentinel proxy) has closed, by reason.",t)]}var Cn=require("node:fs");function x(r){let e=0;for(let s of r){e+=16;for(let i of s)e+=16+Buffer.byteLength(i)}let t=Buffer.allocUnsafe(e),n=0;for(let s of r){n+=t.write(`*${s.length}\r
     `,n,"latin1");for(let i of s)n+=t.write(`$${Buffer.byteLength(i)}\r
     `,n,"latin1"),n+=typeof i=="string"?t.write(i,n):i.copy(t,n),n+=t.write(`\r
     `,n,"latin1")}return t.subarray(0,n)}function $t(r){return`*${r.length}\r
     ${r.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}function x(r){return Array.isArray(r)}function Ht(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
+    `).join("")}`}function O(r){return Array.isArray(r)}function Ht(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Ut(r){return r.kind!=="silent"?r.message:r.message??`n\
-    o reply within ${Math.round(r.afterMs)} ms`}var I=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    o reply within ${Math.round(r.afterMs)} ms`}var M=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
-    timeout=setTimeout(t,Math.min(e,this.ms))}};var Wt=["subscribe","psubscribe","ssubscribe"],Mr=["message","pmessage","smessage"],Cr=["CLIENT","REPLY","SKIP"],Pr=1e3,Br=1e4,b=class r{constructor(e,t){this.endpoint=
-    e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new q((n,s)=>this.receive(n,s),t.
-    limits,t.encoding),this.socket=Re(e,n=>this.take(n)),this.socket.on("error",n=>this.end(it(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
+    timeout=setTimeout(t,Math.min(e,this.ms))}};var Wt=["subscribe","psubscribe","ssubscribe"],Mr=["message","pmessage","smessage"],Cr=["CLIENT","REPLY","SKIP"],Pr=1e3,Br=1e4,R=class r{constructor(e,t){this.endpoint=
+    e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new G((n,s)=>this.receive(n,s),t.
+    limits,t.encoding),this.socket=be(e,n=>this.take(n)),this.socket.on("error",n=>this.end(it(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
     ed",message:"the connection was closed"})),t.idleTimeoutMs&&this.closeWhenIdle(t.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,t={}){return new r(
     e,t)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
@@ -2535,22 +2535,22 @@ data:
     resolve(this.ended);let s=this.pending[this.replied],i=this.pending.length-this.replied;if(s&&i>=(this.options.maxPending??Br)){let o=performance.now()-s.sentAt;
     return Promise.resolve({kind:"silent",afterMs:o,message:`${i} commands without a reply`})}return n&&this.outbox.push(Cr,n),new Promise(o=>this.enqueue(e,o,t))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=Pr}=this.endpoint,n=rt(this.endpoint);this.connectTimer=new I(t,()=>{this.readyAt===
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=Pr}=this.endpoint,n=rt(this.endpoint);this.connectTimer=new M(t,()=>{this.readyAt===
     void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&st(s.message);s.kind==="reply"||i?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,t,n){
     let s=performance.now(),i=Wt.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>Oe(o,{kind:"silent",
-    afterMs:performance.now()-s});o.timer=new I(n,a)}this.pending.push(o),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(Fr)?e.map($t).join(""):z(e)),this.
+    afterMs:performance.now()-s});o.timer=new M(n,a)}this.pending.push(o),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(Fr)?e.map($t).join(""):x(e)),this.
     outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(t){if(!(t instanceof f))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.
-    ended)return;let n=x(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&Wt.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(x(e)&&(t||this.subscribed&&Mr.includes(String(n)))){this.options.onPush?.(e);return}let i=Dr(e);s&&2*++this.replied>=this.pending.length&&(this.
+    ended)return;let n=O(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&Wt.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(O(e)&&(t||this.subscribed&&Mr.includes(String(n)))){this.options.onPush?.(e);return}let i=Dr(e);s&&2*++this.replied>=this.pending.length&&(this.
     pending.splice(0,this.replied),this.replied=0),s?Oe(s,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
     if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Oe(t,e);this.settleReady(e),this.
-    settleClosed(e)}}};async function Vt(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=b.open({...r,connectTimeoutMs:s},{limits:n}),o=await i.send(e,t);return i.
+    settleClosed(e)}}};async function Vt(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=R.open({...r,connectTimeoutMs:s},{limits:n}),o=await i.send(e,t);return i.
     close(),o}function Fr(r){return r.every(e=>typeof e=="string")}function Oe(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function Dr(r){
-    return typeof r!="object"||r===null||x(r)?{kind:"reply",reply:r}:{kind:Ht(r.error),message:r.error}}function Yt(r,e){return r.offset>e}function ke(r,e){return e===void 0||e!==r}function jt({replicas:r,fsynced:e},{peers:t,required:n},s,i){let o=r.filter(l=>l.state===
+    return typeof r!="object"||r===null||O(r)?{kind:"reply",reply:r}:{kind:Ht(r.error),message:r.error}}function Yt(r,e){return r.offset>e}function ke(r,e){return e===void 0||e!==r}function jt({replicas:r,fsynced:e},{peers:t,required:n},s,i){let o=r.filter(l=>l.state===
     "online"&&Yt(l,s)),a=o.filter(({port:l})=>l!==0),c=t.filter(l=>a.some(({host:p})=>p===l)).length;if(c<n)return["WAIT",o.length+n-c];if(!i)return;let d=n+a.length-
     c;return!e||e.locally&&e.replicas>=d?void 0:["WAITAOF",d]}function qt({previous:r},e,t){return r?.replicationId===e&&Yt(r,t)}var J=class{constructor(e){this.host=e}host;markerWaits=[];fsyncMs=0;startedAt=-1/0;hasReplies=!1;delayed=[];observeMarker(e){let{markerWaits:t}=this;t.push(Math.
     min(e,250))>16&&t.shift();let n=t.filter(s=>s>=3).sort((s,i)=>i-s);this.fsyncMs=n[3]??0}replyHeld(){this.hasReplies=!0}submit(e){let{delayed:t}=this;if(t.length===
@@ -2611,42 +2611,42 @@ data:
     this.suspend(Kt);for(let e of this.drains.splice(0))e()}suspend(e){let t=e>0?{}:void 0;this.suspension=t;for(let n of this.sessions)n.suspend(e>0);t&&this.host.
     after(e,()=>this.suspension===t&&this.suspend(0))}};function Gr({replicas:r},{peers:e}){return r.filter(({host:t,state:n})=>n==="online"&&e.includes(t)).length}
     function Jt(r,e){return r.role===e.role&&r.replicationId===e.replicationId}function Qt(r,e){return r.slice(0,r.map(({offset:t})=>t!==void 0&&e(t)).lastIndexOf(!0)+
-    1)}var tn=require("node:events"),nn=require("node:net");var M=require("node:events"),O=require("node:net"),Le=require("node:tls");function Ne(r){return r instanceof Le.TLSSocket?-1:Reflect.get(r,"_handle").fd}function Zt(r){
+    1)}var tn=require("node:events"),nn=require("node:net");var C=require("node:events"),k=require("node:net"),Le=require("node:tls");function Ne(r){return r instanceof Le.TLSSocket?-1:Reflect.get(r,"_handle").fd}function Zt(r){
     return r instanceof Le.TLSSocket?Reflect.get(r,"_parent"):r}function Ie(r,e){let t={handle:Reflect.get(r,"_handle"),onread:e,allowHalfOpen:!0};return Reflect.set(
-    r,"_handle",null),new O.Socket(t).once("close",()=>r.destroy())}async function en(r){let e=(0,O.createServer)({pauseOnConnect:!0}).listen(0,r);await(0,M.once)(e,
-    "listening");let t=(0,O.connect)(e.address().port,r).end("?"),[[n]]=await Promise.all([(0,M.once)(e,"connection"),(0,M.once)(t,"finish")]);try{await Kr(n)}catch(s){
+    r,"_handle",null),new k.Socket(t).once("close",()=>r.destroy())}async function en(r){let e=(0,k.createServer)({pauseOnConnect:!0}).listen(0,r);await(0,C.once)(e,
+    "listening");let t=(0,k.connect)(e.address().port,r).end("?"),[[n]]=await Promise.all([(0,C.once)(e,"connection"),(0,C.once)(t,"finish")]);try{await Kr(n)}catch(s){
     throw new Error(`The relay cannot run on Node.js ${process.version}: ${s.message}. Use the default Node.js image.`)}finally{t.destroy(),e.close()}}async function Kr(r){
     let e=Buffer.alloc(1),t=Ie(r,{buffer:e,callback:()=>!0});if(t.pending)throw new Error("a connection cannot be moved to another socket");if(!(Ne(t)>=0))throw new Error(
-    "a connection has no file descriptor");if(await(0,M.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var Xr=6e4,rn=1e4,zr=500,Jr=22;async function sn(r,{host:e,maxConnections:t,tls:n},s){let i=n&&new _(n,rn,d=>s(()=>d)),o=d=>{try{i?.accept(d)}catch{d.destroy()}},
+    "a connection has no file descriptor");if(await(0,C.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var Xr=6e4,rn=1e4,zr=500,Jr=22;async function sn(r,{host:e,maxConnections:t,tls:n},s){let i=n&&new _(n,rn,d=>s(()=>d)),o=d=>{try{i?.accept(d)}catch{d.destroy()}},
     c=(0,nn.createServer)({...{pauseOnConnect:!0,allowHalfOpen:!0,noDelay:!0},keepAlive:!0,keepAliveInitialDelay:Xr},d=>{d.on("error",()=>{}),n?n.acceptsPlainText?Qr(
     d,l=>l===Jr?o(d):s(()=>d)):o(d):s(l=>Ie(d,l))});return c.maxConnections=t+zr,await(0,tn.once)(c.listen({host:e,port:r,backlog:c.maxConnections}),"listening"),c.
     on("error",()=>{})}function Qr(r,e){let t=setTimeout(()=>r.destroy(),rn).unref();r.once("readable",()=>{clearTimeout(t);let n=r.read();if(n===null)return void r.
-    destroy();r.unshift(n),e(n[0])})}var Zr=1e3,te=class{constructor(e){this.log=e}log;latency=new V([25e-5,5e-4,.001,.0025,.005,.01,.025,.1,.5,2.5]);closedCounts=new Map;loggedAt=new Map;confirmed(e){
+    destroy();r.unshift(n),e(n[0])})}var Zr=1e3,te=class{constructor(e){this.log=e}log;latency=new Y([25e-5,5e-4,.001,.0025,.005,.01,.025,.1,.5,2.5]);closedCounts=new Map;loggedAt=new Map;confirmed(e){
     this.latency.observe(e)}closed(e,t,n){if(t===0)return;this.closedCounts.set(e,(this.closedCounts.get(e)??0)+t);let s=performance.now();s-(this.loggedAt.get(e)??
     -1/0)<Zr||(this.loggedAt.set(e,s),this.log({event:"connections-closed",reason:e,message:`Closed client connections (${t}): ${n}.`}))}get refused(){return this.closedCounts.
     get("connection-limit")??0}get metrics(){return[this.latency.family("relay_confirmation_seconds","Time that replies waited for the replicas to confirm them (the\
      longest wait in each batch)."),w("relay_closed_connections_total","Client connections that the relay closed, by reason.",Ze.map(e=>[{reason:e},this.closedCounts.
-    get(e)??0]))]}};var dn=require("node:fs"),ln=require("node:path");var on="redis-sentinel:",go=`${on}agent:mark`,an=`${on}agent:confirm`;var ts=1e3,un=["SPUBLISH",an,""],P=["INFO","replication"],ns=[...P,"persistence","cpu"],rs=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
+    get(e)??0]))]}};var dn=require("node:fs"),ln=require("node:path");var on="redis-sentinel:",go=`${on}agent:mark`,an=`${on}agent:confirm`;var ts=1e3,un=["SPUBLISH",an,""],B=["INFO","replication"],ns=[...B,"persistence","cpu"],rs=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
     cn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,ss=new RegExp(["rdb_changes_since_last_save:(\\d+)","rdb_last_save_time:(\\d+)","aof_enabled:1","ao\
     f_rewrite_in_progress:0","aof_rewrite_scheduled:0","aof_rewrites:(\\d+)","aof_current_size:(\\d+)","aof_buffer_length:(\\d+)","used_cpu_sys_children:(\\S+)","us\
-    ed_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),ne=class{constructor(e,t){this.access=t;let n=["CLIENT","SETNAME","relay-confirm"];this.connection=b.open(re(
+    ed_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),ne=class{constructor(e,t){this.access=t;let n=["CLIENT","SETNAME","relay-confirm"];this.connection=R.open(re(
     e,t),{setup:[["CLIENT","NO-EVICT","ON"],n]});let s=setInterval(()=>{this.connection.send(n)},ts).unref();this.connection.closed.then(()=>clearInterval(s))}access;connection;hasWaitAof=!0;hasTools=!0;get isClosed(){
-    return this.connection.state==="closed"}close(){this.connection.close()}info(e,t){this.connection.send(t?ns:P).then(n=>e(C(n,this.access)))}publish(e){this.connection.
+    return this.connection.state==="closed"}close(){this.connection.close()}info(e,t){this.connection.send(t?ns:B).then(n=>e(P(n,this.access)))}publish(e){this.connection.
     send(un).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){let{connection:i}=this,o=[String(t),String(50)],a=i.send([e,...e==="WAITAOF"?["1"]:[],...o]);e==="W\
-    AIT"&&s&&this.hasWaitAof&&!this.hasTools&&i.send(["WAITAOF","1",...o]),Promise.all([a,this.hasWaitAof?i.send(["WAITAOF","0","0","0"]):void 0,i.send(P)]).then(([
+    AIT"&&s&&this.hasWaitAof&&!this.hasTools&&i.send(["WAITAOF","1",...o]),Promise.all([a,this.hasWaitAof?i.send(["WAITAOF","0","0","0"]):void 0,i.send(B)]).then(([
     c,d,l])=>n(c.kind==="reply"?this.resultOf(d,l):c))}resultOf(e,t){if(e?.kind==="error"&&e.message.startsWith("ERR unknown command")&&(this.hasWaitAof=!1),!e||!this.
-    hasWaitAof)return C(t,this.access);if(e.kind!=="reply")return e;let[n,s]=x(e.reply)?e.reply:[],i=C(t,this.access);return"kind"in i?i:(this.hasTools=i.replicas.some(
-    ({port:o})=>o===0),{...i,fsynced:{locally:n===1,replicas:Number(s)}})}};async function pn(r,e){let t;try{let n=e(),{timeoutMs:s}=n;t=b.open(is(r,n));let i=C(await t.
-    send(P,s),n);if("kind"in i)return i.kind==="silent"?"silent":"down";if(i.role!=="master")return i;let[o,a]=await Promise.all([["ECHO",""],P].map(d=>t?.send(d,s))),
-    c=o?.kind==="reply"&&a?C(a,n):void 0;return c&&!("kind"in c)?c:"unconfirmed"}catch{return"down"}finally{t?.close()}}async function fn(r,e,t){let n;try{let s=e();
-    if(n=b.open(re(r,s)),(await n.send(un)).kind!=="reply")return 0;let i=await n.send(t),o=i.kind==="reply"?Number([i.reply].flat().at(-1)):0;return o>=s.peers.length?
-    1/0:o}catch{return 0}finally{n?.close()}}function re(r,e){let{user:t,password:n,timeoutMs:s}=e??{};return{host:r,port:0,path:r,user:t,password:n,connectTimeoutMs:s}}
-    function is(r,{user:e,password:t,tlsDir:n,timeoutMs:s}){let i={...r,user:e,password:t,connectTimeoutMs:s};if(n===void 0)return i;let o=a=>(0,dn.readFileSync)((0,ln.join)(
-    n,a));return{...i,tls:{cert:o("tls.crt"),key:o("tls.key"),ca:o("ca.crt")}}}function C(r,{aliases:e}){if(r.kind!=="reply")return r;let t=String(r.reply),[,n,s="",
-    i,o="",a,c]=rs.exec(t)??[];return i?{role:n==="slave"?"replica":"master",replicationId:i,offset:Number(a),previous:{replicationId:o,offset:Number(c)-1},fileVersion:as(
-    t),linkUp:s.includes("master_link_status:up"),replicas:os(s,e)}:{kind:"error",message:"INFO has no replication section"}}function os(r,e){let t=[];for(let n=cn.
-    exec(r);n;n=cn.exec(r)){let[,s="",i,o="",a]=n;t.push({host:e?.[s]??s,port:Number(i),state:o,offset:Number(a)})}return t}function as(r){let e=ss.exec(r);if(!e)return;
-    let[,t,n,s,i,o,a,c]=e;return`${Number(i)+Number(o)} ${s} ${t} ${n} ${a} ${c}`}var Mn=require("node:net");var se=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];get isEmpty(){return this.entries.length===0}add(e,t,n=0){if(t===0&&this.
+    hasWaitAof)return P(t,this.access);if(e.kind!=="reply")return e;let[n,s]=O(e.reply)?e.reply:[],i=P(t,this.access);return"kind"in i?i:(this.hasTools=i.replicas.some(
+    ({port:o})=>o===0),{...i,fsynced:{locally:n===1,replicas:Number(s)}})}};async function pn(r,e){let t;try{let n=e(),{timeoutMs:s}=n;t=R.open(is(r,n));let i=P(await t.
+    send(B,s),n);if("kind"in i)return i.kind==="silent"?"silent":"down";if(i.role!=="master")return i;let[o,a]=await Promise.all([["ECHO",""],B].map(d=>t?.send(d,s))),
+    c=o?.kind==="reply"&&a?P(a,n):void 0;return c&&!("kind"in c)?c:"unconfirmed"}catch{return"down"}finally{t?.close()}}async function fn(r,e,t,n){let s;n.addEventListener(
+    "abort",()=>s?.close());try{let i=e();if(s=R.open(re(r,i)),(await s.send(un)).kind!=="reply")return 0;let o=await s.send(t),a=o.kind==="reply"?Number([o.reply].
+    flat().at(-1)):0;return a>=i.peers.length?1/0:a}catch{return 0}finally{s?.close()}}function re(r,e){let{user:t,password:n,timeoutMs:s}=e??{};return{host:r,port:0,
+    path:r,user:t,password:n,connectTimeoutMs:s}}function is(r,{user:e,password:t,tlsDir:n,timeoutMs:s}){let i={...r,user:e,password:t,connectTimeoutMs:s};if(n===void 0)
+    return i;let o=a=>(0,dn.readFileSync)((0,ln.join)(n,a));return{...i,tls:{cert:o("tls.crt"),key:o("tls.key"),ca:o("ca.crt")}}}function P(r,{aliases:e}){if(r.kind!==
+    "reply")return r;let t=String(r.reply),[,n,s="",i,o="",a,c]=rs.exec(t)??[];return i?{role:n==="slave"?"replica":"master",replicationId:i,offset:Number(a),previous:{
+    replicationId:o,offset:Number(c)-1},fileVersion:as(t),linkUp:s.includes("master_link_status:up"),replicas:os(s,e)}:{kind:"error",message:"INFO has no replicatio\
+    n section"}}function os(r,e){let t=[];for(let n=cn.exec(r);n;n=cn.exec(r)){let[,s="",i,o="",a]=n;t.push({host:e?.[s]??s,port:Number(i),state:o,offset:Number(a)})}
+    return t}function as(r){let e=ss.exec(r);if(!e)return;let[,t,n,s,i,o,a,c]=e;return`${Number(i)+Number(o)} ${s} ${t} ${n} ${a} ${c}`}var Mn=require("node:net");var se=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];get isEmpty(){return this.entries.length===0}add(e,t,n=0){if(t===0&&this.
     isEmpty){this.client.write(e);return}this.entries.push({bytes:e,ticket:t,reads:n}),this.bytes+=e.length,this.budget.used+=e.length}release(e){let{entries:t}=this,
     n=0;for(;n<t.length&&t[n].ticket<=e;)n++;if(n===0)return;let s=n===1?t.shift().bytes:Buffer.concat(t.splice(0,n).map(cs));this.bytes-=s.length,this.budget.used-=
     s.length,this.client.write(s)}refuseReads(e){let{entries:t}=this;if(t.some(({ticket:n,reads:s})=>n!==0&&s===0))return!1;this.clear();for(let{bytes:n,ticket:s,reads:i}of t)
@@ -2658,15 +2658,15 @@ data:
     o evalsha_ro fcall_ro xpending xinfo"],update:["set setex psetex setnx mset msetnx del unlink incr decr incrby decrby append setbit pfadd publish","expire pexpi\
     re expireat pexpireat persist hset hsetnx hmset hdel hincrby","lpush rpush ltrim lrem sadd srem zadd zrem zincrby xadd xack"],wait:["wait waitaof"],opaque:["sub\
     scribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe reset debug"],other:[]},ds={control:["ping quit command config acl slowlog latency replicaof \
-    slaveof failover"],login:["auth hello select"],stateful:["readonly readwrite asking client"],discovery:["info role"],multi:["multi"],exec:["exec discard"],feed:[
-    "replconf psync sync monitor"]},hn="__sentinel__:hello",ls=/^(setinfo|getname|id|info|list|kill|pause|unpause|unblock|no-evict|help)$/i,us={set:r=>{for(let e=3;e<
-    r.count;e++)if(/^get/i.test(r.text(e)))return"other"},publish:r=>r.text(1)===hn?"control":void 0,subscribe:r=>r.count===2&&r.text(1)===hn?"feed":void 0,function:r=>/^(kill|stats)$/i.
-    test(r.text(1))?"control":void 0,script:r=>/^debug$/i.test(r.text(1))?"opaque":/^kill$/i.test(r.text(1))?"control":void 0,client:r=>{let e=r.text(1);return/^setname$/i.
-    test(e)?"login":/^(reply|tracking)$/i.test(e)?"opaque":ls.test(e)?"control":void 0}},yn=()=>({next:[],kind:"other",byArguments:void 0}),ps=r=>r>=65&&r<=90?r+32:
-    r,gn=yn();function vn(r){let e=gn;for(let t of Buffer.from(r))e=e.next[t]??=yn();return e}for(let[r,e]of Object.entries({...mn,...ds}))for(let t of e.flatMap(n=>n.
-    split(" ")))vn(t).kind=r;for(let[r,e]of Object.entries(us))vn(r).byArguments=e;function Ce(r){let{bytes:e,bounds:t}=r,n=gn;for(let s=t[0];n&&s<t[1];s++)n=n.next[ps(
-    e[s])];return n?n.byArguments?.(r)??n.kind:"other"}function Rn(r){return r in mn}function ie(r){return r==="lookup"||r==="read"}function B(r){return ie(r)||r===
-    "update"||r==="other"}function bn(r,{master:e,member:t},n){let s=(c,d)=>`${c}${d.length}\r
+    slaveof failover"],login:["auth hello select"],stateful:["readonly readwrite asking client"],discovery:["info role"],multi:["multi"],exec:["exec"],discard:["dis\
+    card"],feed:["replconf psync sync monitor"]},hn="__sentinel__:hello",ls=/^(setinfo|getname|id|info|list|kill|pause|unpause|unblock|no-evict|help)$/i,us={set:r=>{
+    for(let e=3;e<r.count;e++)if(/^get/i.test(r.text(e)))return"other"},publish:r=>r.text(1)===hn?"control":void 0,subscribe:r=>r.count===2&&r.text(1)===hn?"feed":void 0,
+    function:r=>/^(kill|stats)$/i.test(r.text(1))?"control":void 0,script:r=>/^debug$/i.test(r.text(1))?"opaque":/^kill$/i.test(r.text(1))?"control":void 0,client:r=>{
+    let e=r.text(1);return/^setname$/i.test(e)?"login":/^(reply|tracking)$/i.test(e)?"opaque":ls.test(e)?"control":void 0}},yn=()=>({next:[],kind:"other",byArguments:void 0}),
+    ps=r=>r>=65&&r<=90?r+32:r,gn=yn();function vn(r){let e=gn;for(let t of Buffer.from(r))e=e.next[t]??=yn();return e}for(let[r,e]of Object.entries({...mn,...ds}))for(let t of e.
+    flatMap(n=>n.split(" ")))vn(t).kind=r;for(let[r,e]of Object.entries(us))vn(r).byArguments=e;function Ce(r){let{bytes:e,bounds:t}=r,n=gn;for(let s=t[0];n&&s<t[1];s++)
+    n=n.next[ps(e[s])];return n?n.byArguments?.(r)??n.kind:"other"}function bn(r){return r in mn}function ie(r){return r==="lookup"||r==="read"}function F(r){return ie(
+    r)||r==="update"||r==="other"}function Rn(r,{master:e,member:t},n){let s=(c,d)=>`${c}${d.length}\r
     ${d}\r
     `,[,i,o]=/^([$=])\d+\r\n(.*)\r\n$/s.exec(r)??[];if(i&&o){let c=o.replace(new RegExp(`^((?:master|tcp)_port:)${t}(?=\r)`,"gm"),`$1${e}`).replace(new RegExp(`^(sl\
     ave\\d+:ip=[^,]*,port=)${e}(?=,)`,"gm"),`$1${n}`);return s(i,c)}let a=`\\$\\d+\r
@@ -2675,44 +2675,46 @@ data:
     ${a}${a}:)${t}(?=\r)`),`$1${e}`).replace(new RegExp(`(\\*3\r
     ${a})\\$\\d+\r
     ${e}\r
-    `,"g"),(c,d)=>d+s("$",`${n}`))}var Sn="aUTH";var fs=/^(sentinel|agent)-/,oe=class{isMember=!1;credentials=[];protocol="2";database="0";isUnique=!1;cached;get setup(){let{credentials:e,protocol:t,database:n}=this;
-    if(this.cached||this.isUnique||!e)return this.cached;let s=[...e.length>0?[[Sn,...e]]:[],["HELLO",t,"SETNAME","relay-shared"],...n==="0"?[]:[["SELECT",n]]],i=z(
-    s.map(o=>o.map(a=>Buffer.from(a,"latin1"))));return this.cached={key:i.toString("latin1"),commands:i,count:s.length},this.cached}update([e="",...t],n){let s=e.toLowerCase();
-    this.cached=void 0,n&&s==="hello"&&(this.credentials=void 0),!n&&(s==="auth"?this.credentials=t.length===1?["default",...t]:t:s==="select"?this.database=t[0]:s===
-    "client"?this.isMember=fs.test(t[1]??""):this.hello(t))}makeUnique(){this.isUnique=!0,this.cached=void 0}hello([e=this.protocol,...t]){for(this.protocol=e;t.length>
-    0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[hs,ms,En]=[10,45,48],[Pe,An,Tn,ys,wn]=[1,2,3,4,5],_n=new Uint8Array(256).fill(Pe);for(let[r,e]of Object.entries({"$=!":An,"*~>":Tn,"%":ys,"|":wn}))for(let t of Buffer.
+    `,"g"),(c,d)=>d+s("$",`${n}`))}var Sn="aUTH";var fs=/^(sentinel|agent)(:|$)/,oe=class{credentials=[];protocol="2";database="0";isUnique=!1;cached;get isMember(){return fs.test(this.credentials?.[0]??"")}get setup(){
+    let{credentials:e,protocol:t,database:n}=this;if(this.cached||this.isUnique||!e)return this.cached;let s=[...e.length>0?[[Sn,...e]]:[],["HELLO",t,"SETNAME","rel\
+    ay-shared"],...n==="0"?[]:[["SELECT",n]]],i=x(s.map(o=>o.map(a=>Buffer.from(a,"latin1"))));return this.cached={key:i.toString("latin1"),commands:i,count:s.length},
+    this.cached}update([e="",...t],n){let s=e.toLowerCase();this.cached=void 0,n&&s==="hello"&&(this.credentials=void 0),!n&&(s==="auth"?this.credentials=t.length===
+    1?["default",...t]:t:s==="select"?this.database=t[0]:s==="hello"&&this.hello(t))}makeUnique(){this.isUnique=!0,this.cached=void 0}hello([e=this.protocol,...t]){
+    for(this.protocol=e;t.length>0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[hs,ms,En]=[10,45,48],[Pe,An,Tn,ys,wn]=[1,2,3,4,5],_n=new Uint8Array(256).fill(Pe);for(let[r,e]of Object.entries({"$=!":An,"*~>":Tn,"%":ys,"|":wn}))for(let t of Buffer.
     from(r))_n[t]=e;var g=class{missing=0;payload=0;shape=0;length=0;isNull=!1;get isAtBoundary(){return this.missing===0&&this.payload===0}next(e,t,n){for(let s=t;s<
     n;){if(this.payload>0){let i=Math.min(this.payload,n-s);this.payload-=i,s+=i}else{if(this.shape===0&&this.startLine(e[s++]),s=this.readLine(e,s,n),s++===n)break;
     this.endLine()}if(this.isAtBoundary)return s}return-1}startLine(e){this.missing||=1,this.shape=_n[e],this.length=0,this.isNull=!1}readLine(e,t,n){let s=t;for(;s<
     n&&e[s]!==hs;s++){let i=e[s];i===ms?this.isNull=!0:i>=En&&this.shape!==Pe&&(this.length=10*this.length+i-En)}return s}endLine(){let{shape:e,length:t}=this;this.
-    shape=0,e!==wn&&this.missing--,!(e===Pe||this.isNull)&&(e===An?this.payload=t+2:this.missing+=e===Tn?t:2*t)}};var xn=require("node:fs");var F=Buffer.allocUnsafeSlow(64*1024),D=2048,gs=F.subarray(0,D),vs=1024*1024,Rs=1/8,bs=2048,Ss=16*1024,ae=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
-    return Math.min(vs,Math.floor((this.limit-this.used)*Rs))}},S=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;let i=s?F:gs;this.socket=t({buffer:()=>this.
-    reserved>0?F.subarray(0,this.reserved):i,callback:(o,a)=>(this.reserve(0),n.data(F,o),o===a.length&&!this.isPaused&&this.reserve(Math.min(e.allowance,F.length)),
+    shape=0,e!==wn&&this.missing--,!(e===Pe||this.isNull)&&(e===An?this.payload=t+2:this.missing+=e===Tn?t:2*t)}};var xn=require("node:fs");var D=Buffer.allocUnsafeSlow(64*1024),$=2048,gs=D.subarray(0,$),vs=1024*1024,bs=1/8,Rs=2048,Ss=16*1024,ae=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
+    return Math.min(vs,Math.floor((this.limit-this.used)*bs))}},S=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;let i=s?D:gs;this.socket=t({buffer:()=>this.
+    reserved>0?D.subarray(0,this.reserved):i,callback:(o,a)=>(this.reserve(0),n.data(D,o),o===a.length&&!this.isPaused&&this.reserve(Math.min(e.allowance,D.length)),
     !0)}),this.socket.on("data",o=>n.data(o,o.length)).on("error",()=>{}),this.socket.once("close",()=>this.reserve(0)).resume()}budget;handlers;socket;queued=0;isBroken=!1;descriptor;reserved=0;isPaused=!1;get isBlocked(){
     return this.queued>Ss}pause(e){e!==this.isPaused&&(this.isPaused=e,e?this.socket.pause():this.socket.resume())}write(e,t=0,n=e.length){let{socket:s}=this;if(!s.
     writable||this.isBroken)return;this.descriptor??=Ne(s);let i=t;if(this.descriptor>=0&&this.queued===0)try{i+=(0,xn.writeSync)(this.descriptor,e,t,n-t)}catch(a){
-    this.isBroken=a.code!=="EAGAIN"}if(i===n||this.isBroken)return;let o=Math.max(n-i,bs);this.queued+=o,this.budget.used+=o,s.write(e.subarray(i,n),()=>{this.queued-=
+    this.isBroken=a.code!=="EAGAIN"}if(i===n||this.isBroken)return;let o=Math.max(n-i,Rs);this.queued+=o,this.budget.used+=o,s.write(e.subarray(i,n),()=>{this.queued-=
     o,this.budget.used-=o,this.handlers.drained()})}reset(){this.queued>0&&!this.socket.destroyed&&Zt(this.socket).resetAndDestroy(),this.socket.destroy()}reserve(e){
-    let t=e>D?e:0;this.budget.used+=t-this.reserved,this.reserved=t}};function E(r,e,t){let n=Buffer.allocUnsafe(t-e);return r.copy(n,0,e,t),n}var[Es,Be]=[43,45],As=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
+    let t=e>$?e:0;this.budget.used+=t-this.reserved,this.reserved=t}};function E(r,e,t){let n=Buffer.allocUnsafe(t-e);return r.copy(n,0,e,t),n}var[Es,Be]=[43,45],As=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
     Ts=512,ws=4096;function Fe(r,e,t){return r[e]===Be&&t-e<Ts&&As.test(r.toString("latin1",e,t))}var ce=class{constructor(e){this.deliver=e}deliver;login=new oe;isTracking=!0;isInTransaction=!1;hasSucceeded=!1;runs=[];scanner=new g;unedited="";partStart=0;partHasData=!1;partReads=0;get awaitsReply(){
-    return this.runs.length>0}get isIdle(){return this.isTracking&&!this.awaitsReply&&!this.isInTransaction}expect(e,t,n){let{runs:s}=this,i=t?.some(a=>/^auth$/i.test(
-    a))&&!this.isIdle;if((e==="opaque"||e==="feed"||i||s.length>=ws)&&(this.isTracking=!1),!this.isTracking)return;let o=s[s.length-1];o&&B(e)&&B(o.kind)?(o.count++,
-    ie(e)||(o.kind="other")):s.push({kind:e,count:1,args:t,edit:n})}receive(e,t){let{runs:n,scanner:s}=this,i=0;for(let o=n[0];o&&i<t;o=n[0]){let a=i,c=s.isAtBoundary,
-    d=s.next(e,a,t);i=d<0?t:d,c&&this.observe(o,e[a]===Be),d>=0&&--o.count===0&&n.shift(),o.edit?this.edit(o.edit,e,a,i):c&&d>=0?this.addReply(o.kind,e,a,d):this.addData()}
-    i<t&&(this.isTracking=!1,this.hasSucceeded||=e[i]!==Be,this.addData()),this.deliverPart(e,t),this.partStart=0}addReply(e,t,n,s){this.partHasData||=!this.isWithoutData(
-    e,t,n,s),this.partReads+=ie(e)&&!this.isInTransaction?1:-1/0}addData(){this.partHasData=!0,this.partReads=-1/0}deliverPart(e,t){let{partStart:n,partHasData:s,partReads:i}=this;
+    return this.runs.length>0}get isIdle(){return this.isTracking&&!this.awaitsReply&&!this.isInTransaction}get mayQueue(){let e=this.runs.findLast(({kind:t})=>t===
+    "multi"||t==="exec"||t==="discard");return e?e.kind==="multi":this.isInTransaction}expect(e,t,n){let{runs:s}=this,i=t?.some(a=>/^auth$/i.test(a))&&!this.isIdle;
+    if((e==="opaque"||e==="feed"||i||s.length>=ws)&&(this.isTracking=!1),!this.isTracking)return;let o=s[s.length-1];o&&F(e)&&F(o.kind)?(o.count++,ie(e)||(o.kind="o\
+    ther")):s.push({kind:e,count:1,args:t,edit:n})}receive(e,t){let{runs:n,scanner:s}=this,i=0;for(let o=n[0];o&&i<t;o=n[0]){let a=i,c=s.isAtBoundary,d=s.next(e,a,t);
+    i=d<0?t:d,c&&this.observe(o,e[a]===Be),d>=0&&--o.count===0&&n.shift(),o.edit?this.edit(o.edit,e,a,i):c&&d>=0?this.addReply(o.kind,e,a,d):this.addData()}i<t&&(this.
+    isTracking=!1,this.hasSucceeded||=e[i]!==Be,this.addData()),this.deliverPart(e,t),this.partStart=0}addReply(e,t,n,s){this.partHasData||=!this.isWithoutData(e,t,
+    n,s),this.partReads+=ie(e)&&!this.isInTransaction?1:-1/0}addData(){this.partHasData=!0,this.partReads=-1/0}deliverPart(e,t){let{partStart:n,partHasData:s,partReads:i}=this;
     t>n&&this.deliver(E(e,n,t),s,Math.max(i,0)),this.partHasData=!1,this.partReads=0}edit(e,t,n,s){this.deliverPart(t,n),this.partStart=s,this.unedited+=t.toString(
     "latin1",n,s),this.scanner.isAtBoundary&&(this.deliver(Buffer.from(e(this.unedited),"latin1"),!0,0),this.unedited="")}observe({kind:e,args:t=[]},n){e==="login"&&
-    !this.isInTransaction?this.login.update(t,n):!n&&(e==="login"||e==="stateful")&&this.login.makeUnique(),!n&&(this.hasSucceeded=!0,(e==="multi"||e==="exec")&&(this.
-    isInTransaction=e==="multi"))}isWithoutData(e,t,n,s){return t[n]!==Es?Fe(t,n,s):e==="control"?t.toString("latin1",n,s)===`+PONG\r
+    !this.isInTransaction?this.login.update(t,n):!n&&(e==="login"||e==="stateful")&&this.login.makeUnique(),e==="exec"&&(this.isInTransaction=!1),!n&&(this.hasSucceeded=
+    !0,(e==="multi"||e==="discard")&&(this.isInTransaction=e==="multi"))}isWithoutData(e,t,n,s){return t[n]!==Es?Fe(t,n,s):e==="control"?t.toString("latin1",n,s)===
+    `+PONG\r
     `:e==="multi"||this.isInTransaction&&t.toString("latin1",n,s)===`+QUEUED\r
-    `}};var[On,_s,kn,De,xs,Os]=[42,36,13,10,32,48],ks=9,Ls=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,A=-1,k=-2,de=class{bytes=Buffer.alloc(0);count=0;isInline=!1;minSize=0;bounds=[];header=0;scan(e,t){
+    `}};var[On,_s,kn,De,xs,Os]=[42,36,13,10,32,48],ks=9,Ls=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,A=-1,L=-2,de=class{bytes=Buffer.alloc(0);count=0;isInline=!1;minSize=0;bounds=[];header=0;scan(e,t){
     if(this.bytes=e,this.count=0,this.minSize=e.length-t+1,this.isInline=e[t]!==On,this.isInline)return this.scanInline(t);let n=this.scanHeader(t,On),s=this.header;
-    if(n>=0&&s===0)return k;for(;n>=0&&this.count<s&&(n=this.scanHeader(n,_s),!(n<0));){let i=n+this.header;if(i+2>e.length)return this.minSize=i+2-t,A;if(e[i]!==kn||
-    e[i+1]!==De)return k;this.add(n,i),n=i+2}return n}text(e){return e<this.count?this.bytes.toString("latin1",this.bounds[2*e],this.bounds[2*e+1]):""}texts(){return Array.
+    if(n>=0&&s===0)return L;for(;n>=0&&this.count<s&&(n=this.scanHeader(n,_s),!(n<0));){let i=n+this.header;if(i+2>e.length)return this.minSize=i+2-t,A;if(e[i]!==kn||
+    e[i+1]!==De)return L;this.add(n,i),n=i+2}return n}text(e){return e<this.count?this.bytes.toString("latin1",this.bounds[2*e],this.bounds[2*e+1]):""}texts(){return Array.
     from({length:this.count},(e,t)=>this.text(t))}add(e,t){this.bounds[2*this.count]=e,this.bounds[2*this.count+++1]=t}scanHeader(e,t){let{bytes:n}=this;if(e===n.length)
-    return A;if(n[e]!==t)return k;let s=e+1,i=0;for(;s<n.length&&n[s]!==kn;s++){let o=n[s]-Os,a=i===0&&s>e+1;if(o<0||o>9||a||s-e>ks)return k;i=10*i+o}return this.header=
-    i,s+2>n.length?A:s>e+1&&n[s+1]===De?s+2:k}scanInline(e){let{bytes:t}=this,n=t.indexOf(De,e);if(n<0)return A;if(!Ls.test(t.toString("latin1",e,n+1)))return k;for(let s=e,
+    return A;if(n[e]!==t)return L;let s=e+1,i=0;for(;s<n.length&&n[s]!==kn;s++){let o=n[s]-Os,a=i===0&&s>e+1;if(o<0||o>9||a||s-e>ks)return L;i=10*i+o}return this.header=
+    i,s+2>n.length?A:s>e+1&&n[s+1]===De?s+2:L}scanInline(e){let{bytes:t}=this,n=t.indexOf(De,e);if(n<0)return A;if(!Ls.test(t.toString("latin1",e,n+1)))return L;for(let s=e,
     i=e;i<=n;i++)t[i]>xs||(i>s&&this.add(s,i),s=i+1);return n+1}};var Ln=require("node:net");var He=1024,Ns=64*1024,Is=15*1024,Ms=32,Cs=8,Ps=45,le=class{constructor(e,t,n=64){this.path=e;this.budget=t;this.minDemand=n}path;budget;minDemand;commands=0;groups={
     lookup:new Map,update:new Map};count=0;send(e,t,n,s){let i=this.groups[n].get(t.key);i||(i={connections:[],demand:0,lastSharer:void 0,isDenied:!1},this.groups[n].
     set(t.key,i));for(let o of i.connections)if(o.send(e,s))return this.commands++,"sent";return i.isDenied?"denied":(i.lastSharer!==e&&++i.demand>=this.minDemand&&
@@ -2729,59 +2731,61 @@ data:
     test(e),this.wire.socket.destroy()}collect(e,t,n){this.replyBytes+=n-t;let s=Math.max(He*2,Math.min(Ns,this.budget.allowance));this.replyBytes>s&&(this.parts=void 0),
     this.parts?.push(E(e,t,n))}finishReply(){let{parts:e}=this,t=e?.length===1?e.pop():e&&Buffer.concat(e.splice(0));this.parts??=[],this.replyBytes=0,this.unansweredBytes-=
     this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Bs=16,Fs=1e3,Ds=4096,y=new de,ue=class{constructor(e,t){this.session=e;this.services=t;this.replies=new ce(e.deliver)}session;services;replies;sharedRequest;sharedKind="\
-    lookup";ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;get isWaiting(){return this.sharedRequest!==void 0||this.counting==="running"}tick(){this.ownCommands||=
-    1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Bs),0;let i=0;for(;i<e.length;)if(n.isAdmitted&&!s.
-    isTracking)i=e.length;else if(this.largeRequest)i=this.skipLargeRequest(this.largeRequest,e,i);else{let o=y.scan(e,i),a=this.forwardableKind(o,t);if(!a)break;if(i===
-    0&&o===e.length&&this.share(a,e))return o;this.expect(a),o>=0?i=o:this.largeRequest=new g}return i>0&&n.send(e,i),i}sharedReply(e){let{session:t,sharedKind:n}=this,
+    lookup";ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;get isWaiting(){return this.sharedRequest!==void 0||this.counting instanceof AbortController}cancel(){
+    this.counting instanceof AbortController&&this.counting.abort()}tick(){this.ownCommands||=1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.
+    ownCommands=Math.max(this.ownCommands,Bs),0;let i=typeof this.counting=="number"?this.sendCountedWait(e,this.counting):0,o=i;for(;o<e.length;)if(n.isAdmitted&&!s.
+    isTracking)o=e.length;else if(this.largeRequest)o=this.skipLargeRequest(this.largeRequest,e,o);else{let a=y.scan(e,o),c=this.forwardableKind(a,t);if(!c)break;if(o===
+    0&&a===e.length&&this.share(c,e))return a;this.expect(c),a>=0?o=a:this.largeRequest=new g}return o>i&&n.send(e,i,o),o}sharedReply(e){let{session:t,sharedKind:n}=this,
     s=this.sharedRequest;this.sharedRequest=void 0,(!e||e.length>Ds)&&(this.ownCommands=Fs),e?t.deliver(e,!Fe(e,0,e.length),n==="lookup"?1:0):n==="lookup"?(this.replies.
-    expect(n),t.send(s,s.length)):t.abort(),t.resume()}forwardableKind(e,t){if(e===A&&y.minSize<=t)return;let n=e>=0?Ce(y):$s(e);if(this.session.isAdmitted)return n===
-    "wait"&&this.startsCounting()?void 0:n;if(!Rn(n))return n;this.session.requestAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:
+    expect(n),t.send(s,0,s.length)):t.abort(),t.resume()}forwardableKind(e,t){if(e===A&&y.minSize<=t)return;let n=e>=0?Ce(y):$s(e);if(this.session.isAdmitted)return n===
+    "wait"&&this.startsCounting()?void 0:n;if(!bn(n))return n;this.session.requestAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:
     (this.largeRequest=void 0,s)}share(e,t){let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||y.isInline||t.length>
     He)return!1;let{setup:s}=n.login,i=s&&this.services.shared.send(this,s,e,t);return i==="denied"&&n.login.makeUnique(),i!=="sent"?!1:(this.sharedRequest=t,this.sharedKind=
-    e,e==="update"&&(this.replicasOfUpdates=0),!0)}startsCounting(){return this.replies.login.makeUnique(),this.replicasOfUpdates===1/0||this.counting==="done"?!1:(this.
-    counting="running",this.services.countReplicas(y.texts(),e=>{this.replicasOfUpdates=e,this.counting="done",this.session.resume()}),!0)}expect(e){let{replies:t}=this;
-    this.ownCommands>0&&this.ownCommands--,e==="feed"&&t.isIdle&&this.session.leave(),t.expect(e,e==="login"?y.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.
-    services;if(e==="discovery")return s=>bn(s,t,this.replies.login.isMember?t.master:t.read);if(e!=="wait")return;let n=this.replicasOfUpdates;return this.counting=
-    void 0,s=>s.replace(/(?<=:)\d+(?=\r\n$)/,i=>`${Math.min(Number(i),n)}`)}};function $s(r){return r===A&&y.count>0&&B(Ce(y))?"other":"opaque"}function Nn(r){let e=0;
-    for(let t=0;t>=0&&t<r.length;)t=y.scan(r,t),t>=0&&e++;return Math.max(e,1)}var he=500,Hs=5e3/he,Us=1e4/he,Ws=64*1024,Vs=10,pe=Buffer.alloc(0),fe=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new S(n.budget,e,{data:(s,i)=>this.
+    e,e==="update"&&(this.replicasOfUpdates=0),!0)}startsCounting(){if(this.replies.login.makeUnique(),this.replicasOfUpdates===1/0||this.replies.mayQueue)return!1;
+    let e=performance.now();return this.counting=new AbortController,this.services.countReplicas(y.texts(),this.counting.signal).then(t=>{this.replicasOfUpdates=t,this.
+    counting=performance.now()-e,this.session.resume()}),!0}sendCountedWait(e,t){let n=y.scan(e,0),s=y.texts(),i=s.pop(),o=/^[1-9]\d{0,9}$/.test(i)?`${Math.max(1,Math.
+    round(Number(i)-t))}`:i,a=x([[...s,o].map(c=>Buffer.from(c,"latin1"))]);return this.counting=void 0,this.expect("wait"),this.session.send(a,0,a.length),n}expect(e){
+    let{replies:t}=this;this.ownCommands>0&&this.ownCommands--,e==="feed"&&t.isIdle&&this.session.leave(),t.expect(e,e==="login"?y.texts():void 0,this.editorOf(e))}editorOf(e){
+    let{ports:t}=this.services;if(e==="discovery")return s=>Rn(s,t,this.replies.login.isMember?t.master:t.read);if(e!=="wait")return;let n=this.replicasOfUpdates;return s=>s.
+    replace(/(?<=:)\d+(?=\r\n$)/,i=>`${Math.min(Number(i),n)}`)}};function $s(r){return r===A&&y.count>0&&F(Ce(y))?"other":"opaque"}function Nn(r){let e=0;for(let t=0;t>=
+    0&&t<r.length;)t=y.scan(r,t),t>=0&&e++;return Math.max(e,1)}var he=500,Hs=5e3/he,Us=1e4/he,Ws=64*1024,Vs=10,pe=Buffer.alloc(0),fe=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new S(n.budget,e,{data:(s,i)=>this.
     receive(s,i),drained:()=>this.settle()}),this.outbox=new se(this.client,n.budget),this.router=new ue(this,n),this.server=this.dial(),this.client.socket.once("en\
     d",()=>this.endRequests()).once("close",()=>this.endRequests())}port;services;admission="none";client;server;outbox;router;unread=pe;refusal;isSubmitted=!1;isSuspended=!1;requestsEnded=!1;repliesEnded=!1;isClosed=!1;ticks=0;lingeredTicks=0;get isAdmitted(){
     return this.admission==="granted"}get hasLoggedIn(){return this.router.replies.hasSucceeded}requestAdmission(){this.admission==="none"&&(this.admission="request\
     ed",this.services.relay.accept({port:this.port,admit:()=>this.isClosed?void 0:this,refuse:e=>e?this.refuse(e):void this.close()}))}start(){this.admission="grant\
     ed",this.resume()}leave(){this.outbox.isEmpty&&(this.admission="none",this.services.relay.ended(this))}suspend(e){this.isSuspended=e,this.resume()}refuse(e){this.
     refusal=e,this.settle()}refuseReads(e){let t=this.outbox.refuseReads(e);return this.settle(),t}abort(){this.server.socket.destroy(),this.repliesEnded=!0}close(){
-    return this.isClosed?!1:(this.isClosed=!0,this.outbox.clear(),this.setUnread(pe),this.server.socket.destroy(),this.services.relay.ended(this),this.client.pause(
-    !1),this.client.socket.end(),this.settle(),!0)}tick(){let{client:e,server:t}=this;this.router.tick(),++this.ticks===Us&&!this.hasLoggedIn&&!this.isClosed&&this.
-    services.loginOverdue(this),e.queued>0&&!t.socket.connecting&&t.write(pe);let n=this.isClosed||e.queued>0&&(t.isBroken||this.repliesEnded);this.lingeredTicks=n?
-    this.lingeredTicks+1:0,!(this.lingeredTicks<Hs)&&(e.queued>0&&this.services.stoppedReading(),this.close(),e.reset())}send(e,t){this.server.write(e,0,t)}deliver=(e,t,n)=>{
+    return this.isClosed?!1:(this.isClosed=!0,this.router.cancel(),this.outbox.clear(),this.setUnread(pe),this.server.socket.destroy(),this.services.relay.ended(this),
+    this.client.pause(!1),this.client.socket.end(),this.settle(),!0)}tick(){let{client:e,server:t}=this;this.router.tick(),++this.ticks===Us&&!this.hasLoggedIn&&!this.
+    isClosed&&this.services.loginOverdue(this),e.queued>0&&!t.socket.connecting&&t.write(pe);let n=this.isClosed||e.queued>0&&(t.isBroken||this.repliesEnded);this.lingeredTicks=
+    n?this.lingeredTicks+1:0,!(this.lingeredTicks<Hs)&&(e.queued>0&&this.services.stoppedReading(),this.close(),e.reset())}send(e,t,n){this.server.write(e,t,n)}deliver=(e,t,n)=>{
     if(this.isClosed)return;let s=t&&this.isAdmitted?this.services.relay.hold(this,this.release):0;this.outbox.add(e,s,n)};resume(){this.unread.length>0&&!this.isSubmitted&&
     (this.isSubmitted=!0,this.isAdmitted?this.services.relay.submit(this.forward):this.forward()),this.settle()}dial(){let{budget:e,path:t}=this.services,n=new S(e,
     o=>(0,Mn.connect)({path:t,allowHalfOpen:!0,onread:o}),{data:(o,a)=>{this.router.replies.receive(o,a),this.settle()},drained:()=>this.resume()}),s=()=>{this.repliesEnded=
     !0,this.settle()},i=()=>{this.isClosed||(this.server=this.dial())};return n.socket.once("connect",()=>this.resume()).once("end",s),n.socket.once("error",({code:o})=>o===
     "EAGAIN"?setTimeout(i,Vs):s()),n}receive(e,t){if(this.isClosed)return;let{unread:n}=this;this.setUnread(n.length>0?Buffer.concat([n,e.subarray(0,t)]):E(e,0,t)),
-    this.resume()}setUnread(e){this.services.budget.used+=e.length-this.unread.length,this.unread=e}endRequests(){this.requestsEnded=!0,this.resume()}get canForward(){
+    this.resume()}setUnread(e){this.services.budget.used+=e.length-this.unread.length,this.unread=e}endRequests(){this.requestsEnded=!0,this.router.cancel(),this.resume()}get canForward(){
     let{server:e}=this;return!e.socket.pending&&!e.isBlocked&&!this.repliesEnded&&!this.isSuspended&&this.admission!=="requested"&&this.refusal===void 0}get maxUnread(){
-    return Math.max(D,Math.min(Ws,this.services.budget.allowance))}forward=()=>{if(this.isSubmitted=!1,this.canForward){let{unread:e}=this,t=this.router.route(e,this.
-    maxUnread);t>0&&!this.isClosed&&this.setUnread(t===e.length?pe:E(e,t,e.length))}this.settle()};release=e=>{this.outbox.release(e),this.settle()};settle(){let{client:e,
-    server:t,outbox:n,router:s,unread:i}=this;if(e.isBroken&&e.socket.destroy(),this.isClosed){e.socket.destroyed&&this.services.ended(this);return}let o=this.isSubmitted||
-    s.isWaiting||!this.canForward;e.pause(o&&i.length>0&&i.length>=this.maxUnread);let a=n.bytes+e.queued;t.pause(e.isBlocked||a>0&&a+D>this.services.budget.allowance),
-    this.refusal!==void 0&&!s.replies.awaitsReply?(n.add(Me(this.refusal,Nn(i)),0),this.close()):this.repliesEnded?n.isEmpty&&!s.isWaiting&&this.close():this.requestsEnded&&
-    (!o||i.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};async function Pn(r,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:i}=r;await en(r.host??"127.0.0.1");let o=new te(e),a=()=>JSON.parse((0,Cn.readFileSync)(
+    return Math.max($,Math.min(Ws,this.services.budget.allowance))}forward=()=>{if(this.isSubmitted=!1,this.canForward&&this.unread.length>0){let{unread:e}=this,t=this.
+    router.route(e,this.maxUnread);this.requestsEnded&&this.router.cancel(),t>0&&!this.isClosed&&this.setUnread(t===e.length?pe:E(e,t,e.length))}this.settle()};release=e=>{
+    this.outbox.release(e),this.settle()};settle(){let{client:e,server:t,outbox:n,router:s,unread:i}=this;if(e.isBroken&&e.socket.destroy(),this.isClosed){e.socket.
+    destroyed&&this.services.ended(this);return}let o=this.isSubmitted||s.isWaiting||!this.canForward;e.pause(o&&i.length>0&&i.length>=this.maxUnread);let a=n.bytes+
+    e.queued;t.pause(e.isBlocked||a>0&&a+$>this.services.budget.allowance),this.refusal!==void 0&&!s.replies.awaitsReply?(n.add(Me(this.refusal,Nn(i)),0),this.close()):
+    this.repliesEnded?n.isEmpty&&!s.isWaiting&&this.close():this.requestsEnded&&(!o||i.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};async function Pn(r,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:i}=r;await en(r.host??"127.0.0.1");let o=new te(e),a=()=>JSON.parse((0,Cn.readFileSync)(
     s,"utf8")),c=new ee({now:()=>performance.now(),after:(u,m)=>setTimeout(m,u).unref(),defer:setImmediate,access:a,connect:()=>new ne(t,a()),askPeer:(u,m)=>{pn({host:u,
-    port:n.read},a).then(m)},report:o}),d=new Set,l=new ae(r.bufferBytes),p=new le(t,l,r.sharingDemand),h,T={relay:c,budget:l,path:t,ports:n,shared:p,countReplicas:(u,m)=>{
-    fn(t,a,u).then(m)},loginOverdue:async u=>{h??=Vt(re(t),["PING"]).then(m=>m.kind==="denied"&&m.message.startsWith("NOAUTH")),!(!await h||u.hasLoggedIn)&&(u.refuse(
-    "NOAUTH Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-reading",1,"the server droppe\
-    d a client that does not read its replies"),ended:u=>d.delete(u)},$=(u,m)=>{c.prepare();let je=new fe(u,m,T);if(d.add(je),d.size<=i)return;je.refuse("ERR max nu\
-    mber of clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${i} clients. Raise resources.gateway.memory`)},me=await Promise.all(["\
-    master","read"].map(u=>sn(n[u],r,m=>$(m,u)))),ye=setInterval(()=>{h=void 0,p.tick();for(let u of d)u.tick()},he).unref();return{drain:()=>new Promise(u=>c.drain(
-    u)),refused:()=>o.refused,metrics:()=>[v("relay_connections","Open client connections.",d.size),v("relay_held_bytes","Bytes of buffered requests and replies.",l.
-    used),v("relay_unconfirmed_seconds","Time since the oldest unconfirmed reply arrived.",c.waitedMs/1e3),w("relay_shared_commands_total","Commands that were sent \
-    on a server connection that several clients share.",p.commands),...o.metrics],close:()=>{clearInterval(ye);for(let u of me)u.close();c.close();for(let u of d)u.
-    close()}}}var Fn=require("node:net");var Ys={downAfter:L("DOWN_AFTER_MS",1,100),failoverTimeout:L("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:js("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:L("WHE\
-    N_EMPTY_AFTER",1e3),whenAbandonedAfter:L("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},maxLag:L(
-    "MAX_LAG",1e3),flowControl:N("FLOW_CONTROL"),strict:N("STRICT"),holdsReplies:N("HOLDS_REPLIES"),syncsWrites:N("SYNCS_WRITES"),detectNodeLoss:N("DETECT_NODE_LOSS"),
-    switchOverOnSlowDisk:N("SWITCH_OVER_ON_SLOW_DISK"),grace:L("GRACE",1e3,1)};function L(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(r,t,864e5/e)*e}}function N(r){
-    return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function js(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var pa=Object.
+    port:n.read},a).then(m)},report:o}),d=new Set,l=new ae(r.bufferBytes),p=new le(t,l,r.sharingDemand),h,T={relay:c,budget:l,path:t,ports:n,shared:p,countReplicas:(u,m)=>fn(
+    t,a,u,m),loginOverdue:async u=>{h??=Vt(re(t),["PING"]).then(m=>m.kind==="denied"&&m.message.startsWith("NOAUTH")),!(!await h||u.hasLoggedIn)&&(u.refuse("NOAUTH \
+    Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-reading",1,"the server dropped a clie\
+    nt that does not read its replies"),ended:u=>d.delete(u)},H=(u,m)=>{c.prepare();let je=new fe(u,m,T);if(d.add(je),d.size<=i)return;je.refuse("ERR max number of \
+    clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${i} clients. Raise resources.gateway.memory`)},me=await Promise.all(["master",
+    "read"].map(u=>sn(n[u],r,m=>H(m,u)))),ye=setInterval(()=>{h=void 0,p.tick();for(let u of d)u.tick()},he).unref();return{drain:()=>new Promise(u=>c.drain(u)),refused:()=>o.
+    refused,metrics:()=>[v("relay_connections","Open client connections.",d.size),v("relay_held_bytes","Bytes of buffered requests and replies.",l.used),v("relay_un\
+    confirmed_seconds","Time since the oldest unconfirmed reply arrived.",c.waitedMs/1e3),w("relay_shared_commands_total","Commands that were sent on a server conne\
+    ction that several clients share.",p.commands),...o.metrics],close:()=>{clearInterval(ye);for(let u of me)u.close();c.close();for(let u of d)u.close()}}}var Fn=require("node:net");var Ys={downAfter:N("DOWN_AFTER_MS",1,100),failoverTimeout:N("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:js("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:N("WHE\
+    N_EMPTY_AFTER",1e3),whenAbandonedAfter:N("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},maxLag:N(
+    "MAX_LAG",1e3),flowControl:I("FLOW_CONTROL"),strict:I("STRICT"),holdsReplies:I("HOLDS_REPLIES"),syncsWrites:I("SYNCS_WRITES"),detectNodeLoss:I("DETECT_NODE_LOSS"),
+    switchOverOnSlowDisk:I("SWITCH_OVER_ON_SLOW_DISK"),grace:N("GRACE",1e3,1)};function N(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(r,t,864e5/e)*e}}function I(r){
+    return{variable:r,write:e=>e?"yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function js(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var fa=Object.
     keys(Ys);var We=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Dn(r,e){let t=new Ve(r),n=e(t);if(t.problems.
     length>0)throw new We(t.problems);return n}var Ve=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="\
     a single non-empty line"){return this.checked(e,s=>t.test(s),n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){
@@ -2796,11 +2800,11 @@ data:
     LS")?Ks(e):void 0}})}function Gs(r){return{clients:r.oneOf("TLS_CLIENTS",["none","optional","required"]),transition:r.has("TLS_TRANSITION")?r.oneOf("TLS_TRANSIT\
     ION",["accept","prefer"]):void 0}}function Ks(r){return{maxConnections:r.number("FRONT_CONNECTIONS",1),members:{servers:r.hosts("SERVERS"),sentinels:r.hosts("SE\
     NTINELS")},external:r.has("EXTERNAL_HOST")?{host:r.text("EXTERNAL_HOST"),firstPort:r.port("EXTERNAL_FIRST_PORT"),maxConnections:r.number("EXTERNAL_CONNECTIONS",
-    1)}:void 0}}async function Js(){process.once("SIGTERM",()=>process.exit(0));let r=$n(process.env),e=await Bt(r),t=r.holdsReplies?await Pn(Zs(r),W("gateway")):void 0,n=()=>[
+    1)}:void 0}}async function Js(){process.once("SIGTERM",()=>process.exit(0));let r=$n(process.env),e=await Bt(r),t=r.holdsReplies?await Pn(Zs(r),V("gateway")):void 0,n=()=>[
     ...Dt(e),...t?.metrics()??[]],s=i=>t&&i.path===Je?t.drain().then(()=>({status:200,body:"drained"})):t&&i.path===Qe?Qs(i,()=>t.refused()+Ft(e)):{status:404,body:"\
     not found"};await lt({port:Ke,host:r.bind,get:{"/livez":()=>ut(),"/metrics":()=>pt(ft("redis_sentinel_gateway_",n()))},post:s})}function Qs({response:r},e){let t=e(),
     n=setInterval(()=>{r.write(e()>t?"!":"."),t=e()},1e3);r.once("close",()=>clearInterval(n)).write(".")}function Zs(r){let{bind:e,runDir:t,bufferBytes:n,relayConnections:s,
-    tls:i}=r;return{serverSocket:(0,Ye.join)(t,ze),host:e,ports:{master:6379,read:H,member:Ge},accessFile:(0,Ye.join)(t,Xe),bufferBytes:n,maxConnections:s,tls:i&&j(
+    tls:i}=r;return{serverSocket:(0,Ye.join)(t,ze),host:e,ports:{master:6379,read:U,member:Ge},accessFile:(0,Ye.join)(t,Xe),bufferBytes:n,maxConnections:s,tls:i&&q(
     i,t)}}Js().catch(r=>{console.error(r.message),process.exit(2)});
 immutable: true
 ---

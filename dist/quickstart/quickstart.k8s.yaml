@@ -844,13 +844,13 @@ metadata:
       ConfigMap/quickstart-agent-91fe0ae8
       ConfigMap/quickstart-auth-b2f090bc
       ConfigMap/quickstart-config-f04e30fd
-      ConfigMap/quickstart-gateway-8a1bb600
+      ConfigMap/quickstart-gateway-6e2af4f3
       ConfigMap/quickstart-internal-auth-b2f090bc
       ConfigMap/quickstart-verify-7e9ac08a
       ConfigMap/quickstart-verify-cfb0f548
       Job.batch/quickstart-auth-c568157f
       Job.batch/quickstart-internal-auth-091cb2c8
-      Job.batch/quickstart-verify-2cc8b9fa
+      Job.batch/quickstart-verify-5adbc9f6
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1325,7 +1325,7 @@ spec:
               - configMap:
                   name: quickstart-agent-91fe0ae8
               - configMap:
-                  name: quickstart-gateway-8a1bb600
+                  name: quickstart-gateway-6e2af4f3
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1632,7 +1632,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-2cc8b9fa
+  name: quickstart-verify-5adbc9f6
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1645,7 +1645,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-eca397e3
+        cdk8s-redis-sentinel/verifies: quickstart-5c95c53d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -721,12 +721,12 @@ metadata:
       ConfigMap/secure-agent-82c0f2e9
       ConfigMap/secure-agent-91fe0ae8
       ConfigMap/secure-config-b032be5b
-      ConfigMap/secure-gateway-8a1bb600
+      ConfigMap/secure-gateway-6e2af4f3
       ConfigMap/secure-internal-auth-b2f090bc
       ConfigMap/secure-verify-7e9ac08a
       ConfigMap/secure-verify-cfb0f548
       Job.batch/secure-internal-auth-2b5530a2
-      Job.batch/secure-verify-b1d19d9e
+      Job.batch/secure-verify-d30cb40b
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1274,7 +1274,7 @@ spec:
               - configMap:
                   name: secure-agent-91fe0ae8
               - configMap:
-                  name: secure-gateway-8a1bb600
+                  name: secure-gateway-6e2af4f3
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1601,7 +1601,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-b1d19d9e
+  name: secure-verify-d30cb40b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1614,7 +1614,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-4a00110c
+        cdk8s-redis-sentinel/verifies: secure-2e614a8f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
