@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { exporterTarget } from '../../../src/constructs/metrics/exporter-container.js';
 import { clientLabels } from '../../../src/contract/names.js';
-import { EXPORTER_PORT } from '../../../src/contract/ports.js';
+import { EXPORTER_PORT, MEMBER_SENTINEL_PORT } from '../../../src/contract/ports.js';
 import { encode } from '../../../src/redis/encode.js';
 import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from '../../integration/topology/support/users-refused.js';
 import { admitApiServer } from './support/api-server.js';
@@ -54,7 +54,7 @@ async function tellsOf({ kubectl, manifest }: Deployment): Promise<void> {
     const told = await read('/metrics');
     for (const line of [/^redis_up 1$/m, /^redis_memory_used_bytes /m, /^redis_slowlog_length /m])
       expect(told).toMatch(line);
-    expect(await read(`/scrape?target=${exporterTarget(26379, true)}`)).toMatch(/^redis_sentinel_masters 1$/m);
+    expect(await read(`/scrape?target=${exporterTarget(MEMBER_SENTINEL_PORT, true)}`)).toMatch(/^redis_sentinel_masters 1$/m);
   }
 }
 
