@@ -204,7 +204,7 @@ export class Agent implements DriverHost {
   }
 
   publish(report: AgentReport): void {
-    this.parts.peerNetwork.publish({ ...report, admitsLineage: true });
+    this.parts.peerNetwork.publish({ ...report, holdsReplies: this.context.plan.holdsReplies });
   }
 
   persist(saved: SavedMemory, observed: ObservedState): void {

@@ -20,6 +20,7 @@ import {
   onRejectionValue,
   type SettingValues,
 } from './decide/settings.js';
+import { FsyncOverride } from './fsync-override.js';
 
 const CHECK_INTERVAL_MS = 5000;
 const COMMAND_TIMEOUT_MS = 2000;
@@ -56,6 +57,7 @@ export class SettingsGuard {
   private readonly changes = new Map<string, SettingChange & { readonly seenAt: number }>();
   private readonly expectedServer?: SettingValues;
   private readonly expectedSentinel?: SettingValues;
+  private readonly fsync?: FsyncOverride;
   private wasRemoved = false;
 
   constructor(
@@ -65,6 +67,8 @@ export class SettingsGuard {
     const { plan, settings } = context;
     const read = (name: string) => readFileSync(join(settings.configDir, name), 'utf8');
     if (plan.hasServer) this.expectedServer = expectedServerSettings(read('redis.conf'));
+    if (this.expectedServer?.get('appendonly') === 'yes')
+      this.fsync = new FsyncOverride(context, `${this.expectedServer.get('appendfsync')}`);
     if (plan.hasSentinel) this.expectedSentinel = expectedSentinelSettings(read('sentinel.conf'), settings.quorum);
   }
 
@@ -79,15 +83,17 @@ export class SettingsGuard {
 
   /** Checks the settings if a check is due, and returns the time of the next check. */
   tick(now: number): number {
+    const fsync = this.fsync?.apply();
     if (this.checks.startIfDue(now)) {
-      Promise.all([this.checkServer(), this.checkSentinel()]).catch((error: Error) =>
+      Promise.all([this.checkServer(fsync), this.checkSentinel()]).catch((error: Error) =>
         this.host.log(errorEvent(`restoring settings: ${error.message}`)),
       );
     }
     return this.checks.due;
   }
 
-  private async checkServer(): Promise<void> {
+  /** @param fsync the expected `appendfsync`. Undefined without an append-only file. */
+  private async checkServer(fsync?: string): Promise<void> {
     const link = this.context.transport.localServer;
     if (!this.expectedServer || !link) return;
     const names = [...this.expectedServer.keys()].filter((name) => name !== 'appendonly' || !this.host.overridesAof());
@@ -98,7 +104,8 @@ export class SettingsGuard {
     // A late CONFIG SET could apply to a master with another engine, so this setting is restored through the role.
     if (role && role === this.host.followerRole())
       await this.reapplyIfChanged('role', found, ON_REJECTION, onRejectionValue(role.skipsRejected === true));
-    const changed = changedSettings(this.expectedServer, found);
+    const expected = fsync ? new Map(this.expectedServer).set('appendfsync', fsync) : this.expectedServer;
+    const changed = changedSettings(expected, found);
     await this.restore(link, ['CONFIG', 'SET'], changed);
     const readOnly = changed.find(({ setting }) => setting === 'replica-read-only');
     if (readOnly && this.changes.get(readOnly.setting)?.isRestored) this.host.wasWritable();

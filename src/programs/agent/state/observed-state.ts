@@ -96,8 +96,8 @@ export interface AgentReport extends Report {
   readonly repairs?: number;
   /** Whether an operator has chosen this server as the next master. */
   readonly hasOverride?: true;
-  /** Always true. Without it, an agent of the previous version would make its replica log in as an older ACL user. */
-  readonly admitsLineage?: true;
+  /** Whether the pod runs the durable profile. Pods differ while the profile changes. */
+  readonly holdsReplies?: boolean;
 }
 
 /** The state of the replicas, as the master of `epoch` has last reported it. Servers are given by ordinal. */
