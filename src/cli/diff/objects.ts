@@ -81,7 +81,8 @@ function isApplied(manifest: KubeObject, live: KubeObject): boolean {
     Buffer.from(text).toString('base64'),
   ]);
   const data = { ...(fields.data as object), ...Object.fromEntries(encoded) };
-  const wanted = { ...fields, data, metadata: { labels: metadata.labels, annotations: metadata.annotations } };
+  // kubectl records empty annotations as applied, and then adds its own.
+  const wanted = { ...fields, data, metadata: { labels: metadata.labels, annotations: metadata.annotations ?? {} } };
   const { labels, annotations } = live.metadata;
   const present = { ...live, apiVersion: undefined, metadata: { labels, annotations } };
   return contains(present, wanted) && !appliedFieldsOf(live).some((owned) => removes(owned, present, wanted));

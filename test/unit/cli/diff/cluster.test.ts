@@ -57,6 +57,15 @@ describe('diff --cluster compares every object', () => {
   };
   test.each([
     ['defaults and reformatted quantities', object(stored({ workingDir: '/' }), lastApplied({})), []],
+    [
+      'the empty annotations that kubectl records',
+      object(stored(), {
+        annotations: {
+          'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(object(SPEC, { annotations: {} })),
+        },
+      }),
+      [],
+    ],
     ["a GitOps tool's label", object(stored(), { labels: { 'kustomize.toolkit.fluxcd.io/name': 'a' } }), []],
     [
       'a field that kubectl has applied',
