@@ -696,9 +696,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-a6c86100
-      ConfigMap/application-agent-82c0f2e9
-      ConfigMap/application-agent-91fe0ae8
+      ConfigMap/application-agent-77090e6c
+      ConfigMap/application-agent-f73ec0d8
+      ConfigMap/application-agent-cb4b73b2
       ConfigMap/application-config-772b4344
       ConfigMap/application-gateway-6e2af4f3
       ConfigMap/application-internal-auth-b2f090bc
@@ -1167,11 +1167,11 @@ spec:
               - configMap:
                   name: application-config-772b4344
               - configMap:
-                  name: application-agent-a6c86100
+                  name: application-agent-77090e6c
               - configMap:
-                  name: application-agent-82c0f2e9
+                  name: application-agent-f73ec0d8
               - configMap:
-                  name: application-agent-91fe0ae8
+                  name: application-agent-cb4b73b2
               - configMap:
                   name: application-gateway-6e2af4f3
         - name: internal-auth

@@ -865,9 +865,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-a6c86100
-      ConfigMap/company-agent-82c0f2e9
-      ConfigMap/company-agent-91fe0ae8
+      ConfigMap/company-agent-77090e6c
+      ConfigMap/company-agent-f73ec0d8
+      ConfigMap/company-agent-cb4b73b2
       ConfigMap/company-auth-b2f090bc
       ConfigMap/company-config-772b4344
       ConfigMap/company-gateway-6e2af4f3
@@ -876,7 +876,7 @@ metadata:
       ConfigMap/company-verify-cfb0f548
       Job.batch/company-auth-bd7d073d
       Job.batch/company-internal-auth-8606f81c
-      Job.batch/company-verify-27f49204
+      Job.batch/company-verify-21569213
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1371,11 +1371,11 @@ spec:
               - configMap:
                   name: company-config-772b4344
               - configMap:
-                  name: company-agent-a6c86100
+                  name: company-agent-77090e6c
               - configMap:
-                  name: company-agent-82c0f2e9
+                  name: company-agent-f73ec0d8
               - configMap:
-                  name: company-agent-91fe0ae8
+                  name: company-agent-cb4b73b2
               - configMap:
                   name: company-gateway-6e2af4f3
         - name: internal-auth
@@ -1690,7 +1690,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-27f49204
+  name: company-verify-21569213
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1703,7 +1703,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-c67482ae
+        cdk8s-redis-sentinel/verifies: company-9db23fa9
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

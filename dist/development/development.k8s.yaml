@@ -715,16 +715,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-a6c86100
-      ConfigMap/development-agent-82c0f2e9
-      ConfigMap/development-agent-91fe0ae8
+      ConfigMap/development-agent-77090e6c
+      ConfigMap/development-agent-f73ec0d8
+      ConfigMap/development-agent-cb4b73b2
       ConfigMap/development-config-f04e30fd
       ConfigMap/development-gateway-6e2af4f3
       ConfigMap/development-internal-auth-b2f090bc
       ConfigMap/development-verify-7e9ac08a
       ConfigMap/development-verify-cfb0f548
       Job.batch/development-internal-auth-befa4f38
-      Job.batch/development-verify-4dd4815c
+      Job.batch/development-verify-a26ec6ed
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1191,11 +1191,11 @@ spec:
               - configMap:
                   name: development-config-f04e30fd
               - configMap:
-                  name: development-agent-a6c86100
+                  name: development-agent-77090e6c
               - configMap:
-                  name: development-agent-82c0f2e9
+                  name: development-agent-f73ec0d8
               - configMap:
-                  name: development-agent-91fe0ae8
+                  name: development-agent-cb4b73b2
               - configMap:
                   name: development-gateway-6e2af4f3
         - name: internal-auth
@@ -1502,7 +1502,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-4dd4815c
+  name: development-verify-a26ec6ed
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1515,7 +1515,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-4675ae7d
+        cdk8s-redis-sentinel/verifies: development-5bdb39bc
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -741,9 +741,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-a6c86100
-      ConfigMap/observed-agent-82c0f2e9
-      ConfigMap/observed-agent-91fe0ae8
+      ConfigMap/observed-agent-77090e6c
+      ConfigMap/observed-agent-f73ec0d8
+      ConfigMap/observed-agent-cb4b73b2
       ConfigMap/observed-config-a17b06aa
       ConfigMap/observed-gateway-6e2af4f3
       ConfigMap/observed-internal-auth-b2f090bc
@@ -751,7 +751,7 @@ metadata:
       ConfigMap/observed-verify-7e9ac08a
       ConfigMap/observed-verify-cfb0f548
       Job.batch/observed-internal-auth-d29304c7
-      Job.batch/observed-verify-b63e3cd9
+      Job.batch/observed-verify-59c17aff
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1268,11 +1268,11 @@ spec:
               - configMap:
                   name: observed-config-a17b06aa
               - configMap:
-                  name: observed-agent-a6c86100
+                  name: observed-agent-77090e6c
               - configMap:
-                  name: observed-agent-82c0f2e9
+                  name: observed-agent-f73ec0d8
               - configMap:
-                  name: observed-agent-91fe0ae8
+                  name: observed-agent-cb4b73b2
               - configMap:
                   name: observed-gateway-6e2af4f3
         - name: internal-auth
@@ -5257,7 +5257,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-b63e3cd9
+  name: observed-verify-59c17aff
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5270,7 +5270,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-0468d772 observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-e9fce977 observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

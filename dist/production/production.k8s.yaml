@@ -696,16 +696,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-a6c86100
-      ConfigMap/production-agent-82c0f2e9
-      ConfigMap/production-agent-91fe0ae8
+      ConfigMap/production-agent-77090e6c
+      ConfigMap/production-agent-f73ec0d8
+      ConfigMap/production-agent-cb4b73b2
       ConfigMap/production-config-772b4344
       ConfigMap/production-gateway-6e2af4f3
       ConfigMap/production-internal-auth-b2f090bc
       ConfigMap/production-verify-7e9ac08a
       ConfigMap/production-verify-cfb0f548
       Job.batch/production-internal-auth-72d3f214
-      Job.batch/production-verify-c6708801
+      Job.batch/production-verify-d292c9c8
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1171,11 +1171,11 @@ spec:
               - configMap:
                   name: production-config-772b4344
               - configMap:
-                  name: production-agent-a6c86100
+                  name: production-agent-77090e6c
               - configMap:
-                  name: production-agent-82c0f2e9
+                  name: production-agent-f73ec0d8
               - configMap:
-                  name: production-agent-91fe0ae8
+                  name: production-agent-cb4b73b2
               - configMap:
                   name: production-gateway-6e2af4f3
         - name: internal-auth
@@ -1482,7 +1482,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-c6708801
+  name: production-verify-d292c9c8
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1495,7 +1495,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-e7382e60
+        cdk8s-redis-sentinel/verifies: production-72fbfd8e
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

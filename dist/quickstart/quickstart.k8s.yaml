@@ -839,9 +839,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-a6c86100
-      ConfigMap/quickstart-agent-82c0f2e9
-      ConfigMap/quickstart-agent-91fe0ae8
+      ConfigMap/quickstart-agent-77090e6c
+      ConfigMap/quickstart-agent-f73ec0d8
+      ConfigMap/quickstart-agent-cb4b73b2
       ConfigMap/quickstart-auth-b2f090bc
       ConfigMap/quickstart-config-f04e30fd
       ConfigMap/quickstart-gateway-6e2af4f3
@@ -850,7 +850,7 @@ metadata:
       ConfigMap/quickstart-verify-cfb0f548
       Job.batch/quickstart-auth-c568157f
       Job.batch/quickstart-internal-auth-091cb2c8
-      Job.batch/quickstart-verify-5adbc9f6
+      Job.batch/quickstart-verify-edf244a8
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1319,11 +1319,11 @@ spec:
               - configMap:
                   name: quickstart-config-f04e30fd
               - configMap:
-                  name: quickstart-agent-a6c86100
+                  name: quickstart-agent-77090e6c
               - configMap:
-                  name: quickstart-agent-82c0f2e9
+                  name: quickstart-agent-f73ec0d8
               - configMap:
-                  name: quickstart-agent-91fe0ae8
+                  name: quickstart-agent-cb4b73b2
               - configMap:
                   name: quickstart-gateway-6e2af4f3
         - name: internal-auth
@@ -1632,7 +1632,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-5adbc9f6
+  name: quickstart-verify-edf244a8
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1645,7 +1645,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-5c95c53d
+        cdk8s-redis-sentinel/verifies: quickstart-017513e7
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

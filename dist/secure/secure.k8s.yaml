@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-a6c86100
-      ConfigMap/secure-agent-82c0f2e9
-      ConfigMap/secure-agent-91fe0ae8
+      ConfigMap/secure-agent-77090e6c
+      ConfigMap/secure-agent-f73ec0d8
+      ConfigMap/secure-agent-cb4b73b2
       ConfigMap/secure-config-b032be5b
       ConfigMap/secure-gateway-6e2af4f3
       ConfigMap/secure-internal-auth-b2f090bc
       ConfigMap/secure-verify-7e9ac08a
       ConfigMap/secure-verify-cfb0f548
       Job.batch/secure-internal-auth-2b5530a2
-      Job.batch/secure-verify-d30cb40b
+      Job.batch/secure-verify-245d5b85
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1268,11 +1268,11 @@ spec:
               - configMap:
                   name: secure-config-b032be5b
               - configMap:
-                  name: secure-agent-a6c86100
+                  name: secure-agent-77090e6c
               - configMap:
-                  name: secure-agent-82c0f2e9
+                  name: secure-agent-f73ec0d8
               - configMap:
-                  name: secure-agent-91fe0ae8
+                  name: secure-agent-cb4b73b2
               - configMap:
                   name: secure-gateway-6e2af4f3
         - name: internal-auth
@@ -1601,7 +1601,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-d30cb40b
+  name: secure-verify-245d5b85
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1614,7 +1614,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-2e614a8f
+        cdk8s-redis-sentinel/verifies: secure-cbffa684
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

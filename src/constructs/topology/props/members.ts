@@ -106,17 +106,18 @@ export function* memberRules(settings: MemberSettings & ProfileSettings): Genera
   const { name, strict } = settings.profile.values;
   // The profile's own minimum would stop all writes after the loss of one of two servers.
   const withoutMinimum = servers <= 2 && name !== 'cache' ? " plus 'writeSafety: { minReplicasToWrite: 0 }'" : '';
+  const evenFix = `${strict ? "'profile: async' and " : ''}'sentinels: { separate: { count: 3 } }'${withoutMinimum}`;
   if (!Number.isInteger(servers) || servers < 2) {
     yield {
       path: ['servers'],
-      message: `'servers' must be a whole number of at least ${strict ? `3 in the ${name} profile` : 2}, got ${servers}. Use 3, or 2 with ${strict ? "'profile: async' and " : ''}separate Sentinels${withoutMinimum}. A failover needs a replica to promote.`,
+      message: `'servers' must be a whole number of at least ${strict ? `3 in the ${name} profile` : 2}, got ${servers}. Use 3, or 2 with ${evenFix}. A failover needs a replica to promote.`,
     };
   } else if (servers > MAX_COUNT) {
     yield tooMany(['servers'], 'servers', servers, 'The master has to send every write to each replica.');
   } else if (!hasSeparateSentinels && !isOddFrom3(servers)) {
     yield {
       path: ['servers'],
-      message: `'servers' must be an odd number of at least 3, got ${servers}. Use ${servers < 3 ? 3 : servers + 1} servers, or ${strict ? "'profile: async' and " : ''}3 separate Sentinels${withoutMinimum}. Each server's pod runs a Sentinel, and a majority of Sentinels must survive the loss of one pod.`,
+      message: `'servers' must be an odd number of at least 3, got ${servers}. Use ${servers < 3 ? 3 : servers + 1} servers, or ${evenFix}. Each server's pod runs a Sentinel, and a majority of Sentinels must survive the loss of one pod.`,
     };
   }
   if (hasSeparateSentinels && !isOddFrom3(sentinels)) {

@@ -33,13 +33,11 @@ test.each([
   for (const fix of fixes) expect(errorsOf({ ...keys, ...parse(fix) })).toEqual([]);
 });
 
-test.each([1, 2, 4])('the errors for %i servers lead to a valid topology, one step at a time', (requested) => {
-  expect(errorsOf({ servers: requested })).toEqual([
-    expect.stringMatching(/at least 3\b.* Use [35]\b.*'profile: async' and (3 )?separate Sentinels/),
-  ]);
-  const keys = { ...SEPARATE, servers: Math.max(2, requested), profile: 'async' };
-  const fixes = errorsOf(keys).map((error) => parse(/or set '(.*?)'/.exec(error)?.[1] ?? ''));
-  expect(errorsOf(Object.assign(keys, ...fixes))).toEqual([]);
+test.each([1, 2, 4])('the error for %i servers gives all settings for an even number', (requested) => {
+  const errors = errorsOf({ servers: requested });
+  expect(errors).toEqual([expect.stringMatching(/at least 3\b.* Use [35]\b.*'profile: async'/)]);
+  const fixes = [...`${errors[0]}`.matchAll(/'(\w+: .*?)'/g)].map(([, setting = '']) => parse(setting));
+  expect(errorsOf(Object.assign({ servers: Math.max(2, requested) }, ...fixes))).toEqual([]);
 });
 
 test.each([

@@ -9,7 +9,7 @@ export const MEMBERS: readonly Refusal[] = [
     props: { servers: 1, profile: Profile.ASYNC, sentinels: separate(3), writeSafety: { minReplicasToWrite: 0 } },
     path: ['servers'],
     message:
-      "'servers' must be a whole number of at least 2, got 1. Use 3, or 2 with separate Sentinels plus 'writeSafety: { minReplicasToWrite: 0 }'. A failover needs a replica to promote.",
+      "'servers' must be a whole number of at least 2, got 1. Use 3, or 2 with 'sentinels: { separate: { count: 3 } }' plus 'writeSafety: { minReplicasToWrite: 0 }'. A failover needs a replica to promote.",
   },
   {
     fault: 'a fractional number of servers',
