@@ -56,7 +56,10 @@ export class Deployment {
         key,
         key === secret.key ? PASSWORD : `${PASSWORD}-of-${key}`,
       ]);
-      const stringData = props.secret ?? Object.fromEntries(passwords);
+      // The Job that generates a Secret accepts an existing one only if it is marked as the topology's.
+      const isGenerated = manifest.ofKind('Role').some(({ metadata }) => metadata.name === secret.name);
+      const owner = isGenerated && { [OWNER_KEY]: manifest.name };
+      const stringData = { ...(props.secret ?? Object.fromEntries(passwords)), ...owner };
       await kubectl.create([
         { apiVersion: 'v1', kind: 'Secret', metadata: { name: secret.name }, stringData } as KubeObject,
       ]);
