@@ -57,11 +57,14 @@ const PLAIN: Readonly<Record<string, { profile: string; confirmsWrites: boolean 
 
 /**
  * Starts a rehearsal with the programs of a built checkout.
- * @param name a profile, `plain` or `waitaof`
+ * @param name a profile, `plain`, `waitaof`, or `stale` for `durable` with `maxReadStaleness`
  */
 export async function startTopology(checkout: string, name: string, engine: string): Promise<Target> {
   const { profile = name, confirmsWrites } = PLAIN[name] ?? {};
-  const objects = synthesizeWith(checkout, { profile, engine });
+  const objects = synthesizeWith(checkout, {
+    engine,
+    ...(name === 'stale' ? { maxReadStaleness: '100ms' } : { profile }),
+  });
   const rehearsal = await Rehearsal.create(name in PLAIN ? withoutAgent(objects) : objects);
   const machines = new Machines(rehearsal);
   await machines.start({ faultyDisks: false });

@@ -16,6 +16,7 @@ import {
   type HostOrder,
   type MutableObservedState,
 } from '../../src/programs/agent/loop/drive/driver.js';
+import { termInForce } from '../../src/programs/agent/protocol/rules.js';
 import type { EpochRecord } from '../../src/programs/agent/protocol/state.js';
 import type { decideStaleVotes } from '../../src/programs/agent/sentinel/decide/stale-votes.js';
 import { StaleEntriesDriver } from '../../src/programs/agent/sentinel/drive/stale-entries.js';
@@ -104,6 +105,7 @@ export class SimulatedAgent extends AgentProcess implements DriverHost, Transpor
       incarnation: this.incarnation,
       decide,
     });
+    this.publishTerm(pod.volume.record);
     this.peerNetwork = new SimulatedPeerNetwork(this);
     this.unlogged = this.driver.memory.saved;
     this.steps = [
@@ -187,6 +189,7 @@ export class SimulatedAgent extends AgentProcess implements DriverHost, Transpor
 
   saveRecord(record: EpochRecord, done: (isSaved: boolean) => void): void {
     const { volume, disk } = this.pod;
+    this.publishTerm(record);
     // The record is overwritten in place, which needs no free space.
     if (disk.failed || (disk.full && !volume.record)) {
       this.timeout(FAILED_SAVE_DELAY_MS, () => done(false));
@@ -198,6 +201,11 @@ export class SimulatedAgent extends AgentProcess implements DriverHost, Transpor
       volume.record = record;
       this.later(ms / 2, () => done(true));
     });
+  }
+
+  private publishTerm(record: EpochRecord | undefined): void {
+    const relay = this.world.relays[this.pod.server?.ordinal ?? -1];
+    if (relay) relay.term = record && termInForce(record);
   }
 
   publish(report: AgentReport): void {

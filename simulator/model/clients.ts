@@ -1,3 +1,4 @@
+import { KEY_COUNT } from './history.js';
 import type { WriteReply } from './ledger.js';
 import { COMMANDS } from './network.js';
 import type { Process } from './process.js';
@@ -196,21 +197,25 @@ export class SimulatedWriter {
   }
 }
 
-/** A client that reads the master's whole dataset instead of writing. The ledger checks each result. */
+/** A client that reads one key or the master's whole dataset instead of writing. The ledger checks each result. */
 export class SimulatedReader extends SimulatedWriter {
+  private reads = 0;
+
   protected override request(server: SimulatedServer, done: () => void): RelayedRequest {
-    return readRequest(server, done);
+    const key = this.reads++ % (KEY_COUNT + 1);
+    return readRequest(server, done, key < KEY_COUNT ? String(key) : undefined);
   }
 }
 
 /** Begins a read. `done` is called if the client gets the reply. */
-export function readRequest(server: SimulatedServer, done: () => void): RelayedRequest {
-  const check = server.world.ledger.beginRead(server);
-  return (reply) => {
+export function readRequest(server: SimulatedServer, done: () => void, key?: string): RelayedRequest {
+  const check = server.world.ledger.beginRead(server, key);
+  const request: RelayedRequest = (reply) => {
     const { dataset, loading } = server;
     reply(() => {
       if (!loading) check(dataset);
       done();
     });
   };
+  return key === undefined ? request : Object.assign(request, { keys: [key] });
 }

@@ -101,3 +101,20 @@ export function lastMark(
     branch = branch.parent;
   }
 }
+
+/** The number of keys. The entries of a dataset write them in turn. */
+export const KEY_COUNT = 3;
+
+/** @param entry the number of entries before it in its dataset */
+export function keyOfEntry(entry: number): string {
+  return String(entry % KEY_COUNT);
+}
+
+/** Returns the part of a dataset that ends with the last write of a key. */
+export function upToKey(dataset: Dataset, key: string): Dataset {
+  let depth = depthOf(dataset);
+  while (depth > 0 && keyOfEntry(depth - 1) !== key) depth--;
+  let { branch } = dataset;
+  while (branch.parent && branch.depth >= depth) branch = branch.parent;
+  return { branch, count: depth - branch.depth };
+}

@@ -1,5 +1,5 @@
 import type { SimulationEnvironment } from './environment.js';
-import { type Branch, type Dataset, holds } from './history.js';
+import { type Branch, type Dataset, holds, upToKey } from './history.js';
 import type { ServerState } from './server-state.js';
 
 /**
@@ -67,7 +67,7 @@ export class WriteLedger {
    * Returns the function that checks the result of a read that begins now. The result must hold everything that any
    * client has seen so far. If a value is read and then lost, the next read therefore fails.
    */
-  beginRead(server: ServerState): (result: Dataset) => void {
+  beginRead(server: ServerState, key?: string): (result: Dataset) => void {
     const { seen } = this;
 
     return (result) => {
@@ -77,7 +77,7 @@ export class WriteLedger {
           'a read is stale',
           `${server.name} lacks data that a client saw at ${Math.round(seen.at)} ms`,
         );
-      this.see(result);
+      this.see(key === undefined ? result : upToKey(result, key));
     };
   }
 

@@ -15,6 +15,8 @@ import type { SimulationEnvironment } from './environment.js';
 import { once } from './events.js';
 import { COMMANDS } from './network.js';
 import { Process } from './process.js';
+import { SimulatedRelayFile } from './relay-file.js';
+import { SimulatedKeyWatch, SimulatedWitness } from './relay-reads.js';
 import { publish, type SimulatedServer } from './server.js';
 
 const PUBLISH_BYTES = 45;
@@ -24,7 +26,11 @@ const STALL_SHARE = 0.002;
 const MAX_STALL_MS = 5000;
 
 /** Runs on the server. It calls `reply` with the function that runs on the client when the reply arrives. */
-export type RelayedRequest = (reply: (received: () => void) => void) => void;
+export interface RelayedRequest {
+  (reply: (received: () => void) => void): void;
+  /** Set for a read of only these keys. */
+  readonly keys?: readonly string[];
+}
 
 /** The part of the simulation that a gateway uses. */
 export interface RelayWorld extends SimulationEnvironment {
@@ -42,6 +48,11 @@ export interface RelayWorld extends SimulationEnvironment {
  */
 export class SimulatedRelay extends Process {
   readonly port = 'gateway';
+  /** The content of the agent's term file. */
+  term?: string;
+  maxStaleMs = 0;
+  /** The number of reads that have needed no confirmation. */
+  cleanReads = 0;
   private logic!: Relay;
   /** Each function closes one connection to the server if the server has dropped it. */
   private readonly connections = new Set<() => void>();
@@ -92,7 +103,21 @@ export class SimulatedRelay extends Process {
             }),
         );
       },
+      file: new SimulatedRelayFile(this, server),
+      // A simulated replica reports its fsync without a second request.
+      requestAcks: () => {},
+      term: () => this.term,
+      watchKeys: (changed) => new SimulatedKeyWatch(this, changed),
+      connectWitness: (address) =>
+        new SimulatedWitness(
+          this,
+          world.relays[(world.serverAt(address) as SimulatedServer).ordinal] as SimulatedRelay,
+        ),
+      maxStaleMs: this.maxStaleMs,
       report: {
+        readClean: (replies) => {
+          this.cleanReads += replies;
+        },
         confirmed: () => {},
         closed: (_, count, cause) =>
           count > 0 && world.note(() => [this.name, `closes ${count} connections: ${cause}`]),
@@ -158,6 +183,7 @@ export class SimulatedRelay extends Process {
 
   protected ended(): void {
     this.connections.clear();
+    this.server.leaveFsyncToRelay(false);
   }
 
   /** Wraps `done` so that it runs once: at the first call, or without a value after the timeout. */
@@ -190,9 +216,13 @@ class SimulatedRelaySession {
 
   forward(request: RelayedRequest): void {
     const { toServer, toRelay } = this.connection;
-    const execute = () => request((received) => toRelay(() => this.hold(received)));
+    const execute = () => request((received) => toRelay(() => this.check(received, request.keys)));
     if (this.isSuspended) this.unread.push(request);
-    else this.logic.submit(() => this.isClosed || toServer(execute));
+    else
+      this.logic.submit(
+        () => this.isClosed || toServer(execute),
+        () => !request.keys,
+      );
   }
 
   /** The simulated client sends its first request only after its admission. */
@@ -217,12 +247,14 @@ class SimulatedRelaySession {
     return true;
   }
 
-  private hold(received: () => void): void {
-    this.held++;
-    this.logic.hold(this, () => {
+  private check(received: () => void, keys?: readonly string[]): void {
+    const release = () => {
       if (!this.isClosed) this.toClient(received);
       if (--this.held === 0 && this.serverEnded) this.close();
-    });
+    };
+    const hold = () => this.logic.hold(this, release);
+    this.held++;
+    if (!keys || !this.logic.check(this, keys, (isSafe) => (isSafe ? release() : hold()))) hold();
     const { random, isQuiet, stallsGateways } = this.gateway.world;
     if (stallsGateways && !isQuiet && random.chance(STALL_SHARE)) this.gateway.occupy(random.between(0, MAX_STALL_MS));
   }
@@ -278,10 +310,10 @@ class SimulatedRelayLink implements RelayLink {
   wait(command: WaitCommand, replicas: number, done: (result: WaitResult | Failure) => void): void {
     const { server } = this;
     this.send<WaitResult>(done, (reply) =>
-      // A simulated replica reports both offsets together, so WAITAOF is needed only during a rewrite, and times out.
+      // A simulated replica reports both offsets together, so any other wait is rare, and times out.
       server.feed.wait(this.publishedOffset, command === 'WAIT' ? replicas : Infinity, RELAY_WAIT_MS, () => {
         const fsynced = {
-          locally: server.file.syncsBeforeSending,
+          locally: server.file.syncsBeforeSending && !server.file.awaitsRelay,
           replicas: server.feed.fsyncedBy(this.publishedOffset),
         };
         reply(viewOf(server, fsynced));

@@ -74,7 +74,7 @@ export function mark(server: SimulatedServer, epoch: number, offset: number, rep
   server.offset += MARK_BYTES;
   server.branch.appendMark({ epoch, offset, after: AFTER_MARK_BYTES }, server.offset, MARK_BYTES);
   server.count = server.branch.ends.length;
-  server.changed(MARK_CHANGES);
+  server.changed(MARK_CHANGES, true);
   reply(true);
 }
 

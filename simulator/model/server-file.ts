@@ -32,6 +32,8 @@ export class ServerFile {
   failing = false;
   /** Whether the server runs with `appendonly no`, and so has neither loaded nor changed the file. */
   isSkipped = false;
+  /** Whether the server has left the fsync of a write to its relay, and has not run one since. */
+  awaitsRelay = false;
   /** Set if the server saves a snapshot on SIGTERM. It is called with the finished snapshot. */
   onSnapshot?: (snapshot: Snapshot) => void;
 
@@ -69,7 +71,10 @@ export class ServerFile {
     this.syncEndsAt = 0;
     this.nextSyncAt = 0;
     this.failing = false;
-    const { volume, dataset } = this.server;
+    this.awaitsRelay = false;
+    const { volume, dataset, world } = this.server;
+    // In durable, the agent flushes the files before each start.
+    if (volume.aof && world.setting.policy.holdsReplies) volume.aof.synced = volume.aof.written;
     if (this.follows && volume.aof === undefined) volume.aof = { written: dataset, synced: dataset, base: 0 };
   }
 
@@ -102,11 +107,14 @@ export class ServerFile {
    * not being written.
    */
   force(): number | undefined {
+    this.awaitsRelay = false;
     return this.follows ? this.startSync() : undefined;
   }
 
   isSynced(volume: SimulatedVolume, branch: Branch, count: number): void {
-    if (volume.aof !== undefined && this.follows && !this.failing) volume.aof.synced = { branch, count };
+    if (volume.aof === undefined || !this.follows || this.failing) return;
+    // The relay's fsync can end after a later one.
+    if (volume.aof.synced.branch !== branch || volume.aof.synced.count < count) volume.aof.synced = { branch, count };
   }
 
   /** Records a write. Returns how long a slow background fsync blocks the server, in milliseconds. */

@@ -58,6 +58,9 @@ export class SimulatedServer extends ServerState {
   tenure = 0;
   private backlogFrom = 0;
   protected readonly outbox: Outbox = new Outbox(this);
+  /** Called with the index of each new entry. */
+  readonly keyWatchers = new Set<(entry: number) => void>();
+  private isFsyncLeftToRelay = false;
   private loops = 0;
 
   constructor(
@@ -168,12 +171,23 @@ export class SimulatedServer extends ServerState {
   }
 
   /** Records new entries and passes them to the append-only file and the replicas. */
-  changed(entries: number): void {
+  changed(entries: number, isMark = false): void {
     this.changes += entries;
-    this.outbox.wrote = true;
+    if (this.isFsyncLeftToRelay && !isMark) this.file.awaitsRelay = true;
+    else this.outbox.wrote = true;
+    for (const report of this.keyWatchers) report(depthOf(this.dataset) - 1);
     const blockedMs = this.file.changed();
     if (blockedMs > 0) this.occupy(blockedMs);
     this.feed.stream();
+  }
+
+  /** Switches a master between `appendfsync no` and `always`, which flushes the earlier writes. */
+  leaveFsyncToRelay(isLeft: boolean): void {
+    this.isFsyncLeftToRelay = isLeft && this.alive && this.role === 'master';
+    if (this.isFsyncLeftToRelay || !this.file.awaitsRelay) return;
+    this.receive(() => {
+      this.outbox.wrote = true;
+    });
   }
 
   /** Whether PING gets a MISCONF error, as it does on a master that cannot write its append-only file. */
@@ -207,6 +221,7 @@ export class SimulatedServer extends ServerState {
     if (wasMaster) this.world.checks.tenureEnded(this);
     this.feed.breakWaits();
     this.role = 'replica';
+    this.leaveFsyncToRelay(false);
     this.link.follow(master, wasMaster);
     this.world.note(() => [this.name, master === this ? 'is sealed' : `replicates from ${master.name}`]);
     return true;
@@ -298,6 +313,8 @@ export class SimulatedServer extends ServerState {
   protected ended(): void {
     if (this.role === 'master') this.world.checks.tenureEnded(this);
     this.file.end();
+    this.isFsyncLeftToRelay = false;
+    this.keyWatchers.clear();
     this.pauses.end();
     this.feed.forget();
     this.link.forget();

@@ -3,6 +3,12 @@ import type { LogEvent } from './log.js';
 /** The file in the pod's run directory that holds the `RelayAccess`. The agent rewrites it when a field changes. */
 export const RELAY_ACCESS_FILE = 'relay.json';
 
+/** The file in the pod's run directory that names the agent's term. It is missing once the agent has promised a later one. */
+export const TERM_FILE = 'term';
+
+/** The command to which a relay itself replies with the content of `TERM_FILE`. */
+export const TERM_COMMAND = 'relay.term';
+
 /** The Unix socket in the pod's run directory through which the relay connects to its server. */
 export const SERVER_SOCKET_FILE = 'redis.sock';
 
@@ -28,11 +34,13 @@ export interface RelayAccess {
 /** The gateway's HTTP path to which the agent POSTs before it pauses the master for a switchover. */
 export const DRAIN_PATH = '/drain';
 
-/** The gateway's HTTP path whose response to a POST never ends, and has one byte every `GATEWAY_HEARTBEAT_MS`. */
+/** The gateway's HTTP path whose response to a POST never ends, and has a byte at least every `GATEWAY_HEARTBEAT_MS`. */
 export const GATEWAY_HEARTBEAT_PATH = '/heartbeat';
 export const GATEWAY_HEARTBEAT_MS = 1000;
-/** The byte of a heartbeat if a connection limit has refused a client since the previous heartbeat. */
+/** The byte before a heartbeat if a connection limit has refused a client since the previous heartbeat. */
 export const REFUSAL_HEARTBEAT = '!';
+/** The byte of a heartbeat if the relay fsyncs the master's file, so that the server need not. */
+export const FSYNC_HEARTBEAT = 'f';
 /** A gateway counts as hung after this many milliseconds without a heartbeat. */
 export const GATEWAY_SILENCE_MS = 3500;
 

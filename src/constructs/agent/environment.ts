@@ -28,6 +28,7 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   /** The names of the Services of the pods that run a Sentinel, by ordinal. */
   readonly sentinels: readonly string[];
   readonly quorum: number;
+  readonly maxReadStaleness?: Duration;
   /** The port on which the server itself listens. */
   readonly serverPort: number;
   /** The port on which Sentinel itself listens. */

@@ -1,12 +1,12 @@
 import gateway from 'program:programs/gateway/main.ts';
-import { CONFIG_DIR, RUN_DIR } from '../../contract/paths.js';
+import { CONFIG_DIR, DATA_DIR, RUN_DIR } from '../../contract/paths.js';
 import { EXTERNAL_FRONT_PORT, GATEWAY_PORT, REDIS_PORT, RELAY_READ_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import type { MemberPodProps } from '../agent/containers.js';
 import { hosts, type PodProcesses } from '../agent/environment.js';
 import { sentinelMaxClients } from '../agent/sentinel-memory.js';
 import { container, memberMounts, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import type { ContainerSpec } from '../kube/pod.js';
-import { bytes, KIB, MIB } from '../schema/quantities.js';
+import { bytes, KIB, MIB, milliseconds } from '../schema/quantities.js';
 
 export const GATEWAY_PROGRAM = { file: 'gateway.cjs', text: gateway } as const;
 
@@ -33,9 +33,11 @@ export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): C
       RUN_DIR,
       HOLDS_REPLIES: holdsReplies ? 'yes' : 'no',
       ...(holdsReplies && {
+        DATA_DIR,
         RELAY_BUFFER_BYTES: relayBufferBytes(bytes(resources.gateway.limits.memory)),
         RELAY_CONNECTIONS: connectionLimits(props).relay,
       }),
+      ...(facts.maxReadStaleness && { MAX_READ_STALENESS_MS: milliseconds(facts.maxReadStaleness) }),
       ...(facts.tls && { TLS_CLIENTS: facts.tls.clients }),
       ...(facts.tls?.transition && { TLS_TRANSITION: facts.tls.transition }),
       ...(hasSentinel && frontVariables(props)),
@@ -48,7 +50,7 @@ export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): C
       command: ['node', ...v8Options(bytes(resources.gateway.limits.memory)), `${CONFIG_DIR}/${GATEWAY_PROGRAM.file}`],
       env,
       resources: resources.gateway,
-      volumeMounts: memberMounts(['config', 'runReadOnly']),
+      volumeMounts: memberMounts(['config', 'runReadOnly', ...(holdsReplies ? (['dataReadOnly'] as const) : [])]),
       ports: Object.entries(ports).map(([name, containerPort]) => ({ name, containerPort })),
       livenessProbe: {
         httpGet: { path: '/livez', port: 'gateway' },

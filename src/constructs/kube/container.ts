@@ -58,6 +58,7 @@ const MOUNTS = {
   users: { name: VOLUMES.users, mountPath: USERS_DIR, readOnly: true },
   kept: { name: VOLUMES.kept, mountPath: KEPT_DIR },
   data: { name: VOLUMES.data, mountPath: DATA_DIR },
+  dataReadOnly: { name: VOLUMES.data, mountPath: DATA_DIR, readOnly: true },
   run: { name: VOLUMES.run, mountPath: RUN_DIR },
   runReadOnly: { name: VOLUMES.run, mountPath: RUN_DIR, readOnly: true },
   exporter: { name: VOLUMES.exporter, mountPath: EXPORTER_DIR },

@@ -18,11 +18,22 @@ const PROPAGATED_COMMANDS = namesIn(
 
 /** Returns the command that a `rename-command` value would rename, or undefined if a topology works without it. */
 export function neededCommand(renamed: string): string | undefined {
+  const [command = ''] = wordsOf(renamed);
+  return [...SENT_COMMANDS, ...PROPAGATED_COMMANDS].includes(command) ? command.toUpperCase() : undefined;
+}
+
+/** Whether a `rename-command` value keeps `SWAPDB` under another name, which would hide it from the relay. */
+export function hidesSwap(renamed: string): boolean {
+  const [command, newName] = wordsOf(renamed);
+  return command === 'swapdb' && !!newName;
+}
+
+function wordsOf(renamed: string): string[] {
   // Any part of a word in redis.conf can be quoted, and can then contain escapes.
-  const [word = ''] = renamed.trim().split(/\s+/);
-  const command = word
+  return renamed
+    .trim()
     .replace(/\\x([0-9a-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
     .replace(/["'\\]/g, '')
-    .toLowerCase();
-  return [...SENT_COMMANDS, ...PROPAGATED_COMMANDS].includes(command) ? command.toUpperCase() : undefined;
+    .toLowerCase()
+    .split(/\s+/);
 }

@@ -110,10 +110,12 @@ export function serverUsers(props: AclProps): string {
     ],
     ...(props.holdsReplies && {
       gateway: [
+        // A server may report changes only for the keys that a user can read. This user has no command that reads a value.
+        '%R~*',
         `&${CONFIRM_CHANNEL}`,
         // WAITAOF is allowed through its category, because Redis 7.0 rejects a rule that names the command.
         ...['-@all', '+@connection', '-@admin', '-@dangerous'],
-        ...commands('info role spublish wait client|no-evict client|list').slice(1),
+        ...commands('info role spublish wait client|no-evict client|list latency|histogram').slice(1),
       ],
     }),
     replication: commands('ping psync sync replconf'),

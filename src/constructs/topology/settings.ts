@@ -18,7 +18,14 @@ import { type ProfileSettings, resolveProfile } from './props/profile.js';
 import { type RedisSettings, redisRules, resolveRedis } from './props/redis.js';
 import { resourceRules } from './props/resource-rules.js';
 import { dataSizeRules, type ResourceSettings, resolveResources } from './props/resources.js';
-import { lagRules, resolveSafety, type SafetySettings, strictRules, writeSafetyRules } from './props/safety.js';
+import {
+  lagRules,
+  resolveSafety,
+  type SafetySettings,
+  stalenessRules,
+  strictRules,
+  writeSafetyRules,
+} from './props/safety.js';
 import { resolveStandby, type StandbySettings, standbyRules } from './props/standby.js';
 import { type TlsSettings, tlsRules } from './props/tls.js';
 import { resolveVerification, type VerificationSettings, verificationRules } from './props/verification.js';
@@ -66,6 +73,7 @@ export const Topology = {
       ...dataSizeRules(settings, props),
       ...persistenceRules(settings, props),
       ...writeSafetyRules(settings, props),
+      ...stalenessRules(settings),
       ...strictRules(settings),
       ...failoverRules(settings, [...lagRules(settings, props)]),
       ...nodeLossRules(settings),

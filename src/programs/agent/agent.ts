@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { ElectedData } from '../../contract/recovery.js';
 import type { AgentContext } from './agent-context.js';
 import { mayAdmitClients } from './clients/decide/client-admission.js';
+import { publishTerm } from './clients/term-file.js';
 import { Periodic } from './common/periodic.js';
 import { listenHostOf } from './config/agent-settings.js';
 import { takeSwitchoverRequest } from './election/switchover-request.js';
@@ -58,7 +59,13 @@ export class Agent implements DriverHost {
     private readonly whenDecided: () => void,
   ) {
     this.clock = context.clock;
-    this.parts = new AgentParts(context, this, waiting, () => this.filesChanged());
+    this.parts = new AgentParts(
+      context,
+      this,
+      waiting,
+      () => this.filesChanged(),
+      () => this.gateway?.fsyncs === true,
+    );
     this.driver = this.parts.driver;
     this.tasks = this.parts.tasks;
   }
@@ -99,6 +106,7 @@ export class Agent implements DriverHost {
   async start(): Promise<void> {
     const { hasServer, bind, local: host, gatewayPort: port } = this.context.settings;
     if (port !== undefined) this.gateway = new GatewayMonitor(this.context, { host, port });
+    publishTerm(this.context.settings.runDir, this.observed.epochRecord);
     // Otherwise, the next election would open the file while clients are waiting.
     if (this.observed.epochRecord)
       this.parts.executor.enqueueWrite('open-record', () => this.parts.recordFile.prepare());
@@ -186,6 +194,7 @@ export class Agent implements DriverHost {
     this.parts.executor.enqueueWrite('save-record', async () => {
       try {
         await this.parts.guard.beforeRecord(record);
+        publishTerm(this.context.settings.runDir, record);
         await this.parts.recordFile.write(record);
       } catch (error) {
         setTimeout(() => done(false), FAILED_SAVE_DELAY_MS);

@@ -5,18 +5,21 @@ import { join } from 'node:path';
 import { GATEWAY_PORT, MEMBER_REDIS_PORT, REDIS_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import {
   DRAIN_PATH,
+  FSYNC_HEARTBEAT,
   GATEWAY_HEARTBEAT_MS,
   GATEWAY_HEARTBEAT_PATH,
   REFUSAL_HEARTBEAT,
   RELAY_ACCESS_FILE,
   SERVER_SOCKET_FILE,
+  TERM_FILE,
 } from '../../contract/relay.js';
+import { AOF_DIR } from '../../redis/aof-manifest.js';
 import { type HttpExchange, type HttpHandler, metricsReply, probeReply, serveHttp } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { renderMetrics } from '../runtime/metrics.js';
 import { terminatorOptions } from './certificate.js';
 import { frontMetrics, refusedBy, startFronts } from './front/fronts.js';
-import { type RelaySettings, startRelay } from './relay/start.js';
+import { type RelaySettings, type RunningRelay, startRelay } from './relay/start.js';
 import { type GatewaySettings, readSettings } from './settings.js';
 
 async function main(): Promise<void> {
@@ -29,7 +32,7 @@ async function main(): Promise<void> {
   const post: HttpHandler = (exchange) => {
     if (relay && exchange.path === DRAIN_PATH) return relay.drain().then(() => ({ status: 200, body: 'drained' }));
     if (relay && exchange.path === GATEWAY_HEARTBEAT_PATH)
-      return sendHeartbeats(exchange, () => relay.refused() + refusedBy(fronts));
+      return sendHeartbeats(exchange, relay, () => relay.refused() + refusedBy(fronts));
     return { status: 404, body: 'not found' };
   };
   await serveHttp({
@@ -43,22 +46,31 @@ async function main(): Promise<void> {
   });
 }
 
-function sendHeartbeats({ response }: HttpExchange, refused: () => number): undefined {
+function sendHeartbeats({ response }: HttpExchange, relay: RunningRelay, refused: () => number): undefined {
   let reported = refused();
-  const timer = setInterval(() => {
-    response.write(refused() > reported ? REFUSAL_HEARTBEAT : '.');
+  const send = () => {
+    response.write(`${refused() > reported ? REFUSAL_HEARTBEAT : ''}${relay.fsyncs() ? FSYNC_HEARTBEAT : '.'}`);
     reported = refused();
-  }, GATEWAY_HEARTBEAT_MS);
-  response.once('close', () => clearInterval(timer)).write('.');
+  };
+  const timer = setInterval(send, GATEWAY_HEARTBEAT_MS);
+  relay.fsyncEvents.on('change', send);
+  response.once('close', () => {
+    clearInterval(timer);
+    relay.fsyncEvents.off('change', send);
+  });
+  send();
 }
 
 function relaySettings(settings: GatewaySettings): RelaySettings {
-  const { bind, runDir, bufferBytes, relayConnections, tls } = settings;
+  const { bind, runDir, dataDir, maxStaleMs, bufferBytes, relayConnections, tls } = settings;
   return {
     serverSocket: join(runDir, SERVER_SOCKET_FILE),
     host: bind,
     ports: { master: REDIS_PORT, read: RELAY_READ_PORT, member: MEMBER_REDIS_PORT },
     accessFile: join(runDir, RELAY_ACCESS_FILE),
+    termFile: join(runDir, TERM_FILE),
+    aofDir: join(dataDir, 'redis', AOF_DIR),
+    maxStaleMs,
     bufferBytes,
     maxConnections: relayConnections,
     tls: tls && terminatorOptions(tls, runDir),

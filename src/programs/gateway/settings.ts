@@ -7,6 +7,10 @@ export interface GatewaySettings {
   readonly runDir: string;
   /** Whether the gateway holds replies until replicas have confirmed them, which it does in the `durable` profile. */
   readonly holdsReplies: boolean;
+  /** The mount point of the data volume. Empty without a relay. */
+  readonly dataDir: string;
+  /** The `maxReadStaleness` in milliseconds, or 0. */
+  readonly maxStaleMs: number;
   /** The bytes that the relay may use for buffered requests and replies. 0 without a relay. */
   readonly bufferBytes: number;
   /** The number of clients that the relay accepts. 0 without a relay. */
@@ -35,6 +39,8 @@ export function readSettings(environment: Environment): GatewaySettings {
       bind: bind === '*' ? undefined : bind,
       runDir: read.path('RUN_DIR'),
       holdsReplies,
+      dataDir: holdsReplies ? read.path('DATA_DIR') : '',
+      maxStaleMs: read.has('MAX_READ_STALENESS_MS') ? read.number('MAX_READ_STALENESS_MS', 1) : 0,
       bufferBytes: holdsReplies ? read.number('RELAY_BUFFER_BYTES', 1) : 0,
       relayConnections: holdsReplies ? read.number('RELAY_CONNECTIONS', 1) : 0,
       tls: read.has('TLS_CLIENTS') ? readTls(read) : undefined,

@@ -1,8 +1,9 @@
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { AOF_DIR, listFiles } from '../../../src/programs/agent/storage/append-only.js';
+import { listFiles } from '../../../src/programs/agent/storage/append-only.js';
 import { checkIncrements } from '../../../src/programs/agent/storage/increments.js';
 import { markCommands } from '../../../src/programs/agent/storage/marks.js';
+import { AOF_DIR } from '../../../src/redis/aof-manifest.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { temporary } from '../../support/agent/engine.js';
 import { PlainServer, PROGRAMS, type Program } from '../mover/support/plain-server.js';

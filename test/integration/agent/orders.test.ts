@@ -44,6 +44,7 @@ function acting(hosts: readonly string[], askEveryMs = 20) {
     expire,
     { request: async () => {} },
     { beforeDiscard: async () => {}, beforeImport: async () => {} },
+    (writeMark) => writeMark(),
   );
   const ended = async (number: number) => {
     await until(() => results.map.has(number), `order ${number} ends`);

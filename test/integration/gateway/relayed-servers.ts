@@ -54,9 +54,21 @@ export async function relayTo(
   const defaults: RelayAccess = { password: 'secret', peers: [PEER_A, PEER_B], required: 1, timeoutMs: 20_000 };
   writeFileSync(accessFile, JSON.stringify({ ...defaults, ...access }));
   const ports = settings.ports ?? { master: await freePort(), read: readPort ?? (await freePort()), member: own.port };
+  const termFile = join(folder, 'term');
+  const aofDir = join(String([await own.ask('CONFIG', 'GET', 'dir')].flat()[1]), 'appendonlydir');
   const events: RelayEvent[] = [];
   const relay = await startRelay(
-    { serverSocket: own.socket, host, ports, accessFile, bufferBytes: BUFFER_BYTES, maxConnections: 2000, ...settings },
+    {
+      serverSocket: own.socket,
+      host,
+      ports,
+      accessFile,
+      termFile,
+      aofDir,
+      bufferBytes: BUFFER_BYTES,
+      maxConnections: 2000,
+      ...settings,
+    },
     (event) => events.push(event),
   );
   onTestFinished(() => {
@@ -86,7 +98,7 @@ export async function relayTo(
     await untilWaitsFail(master, isDelivered);
     return !isDelivered() && heldBytes() >= bytes;
   };
-  return { relay, ports, client, admitted, metric, reasons, heldBytes, isHeld };
+  return { relay, ports, termFile, client, admitted, metric, reasons, heldBytes, isHeld };
 }
 
 export async function relayedMaster(

@@ -112,6 +112,7 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   'failover.failoverTimeout': 'failover: { failoverTimeout: 20s }',
   'failover.tiltPeriod': 'failover: { tiltPeriod: 4s }',
   'failover.switchOverOnSlowDisk': 'failover: { switchOverOnSlowDisk: false }',
+  maxReadStaleness: 'maxReadStaleness: 100ms',
   'failover.detectNodeLoss': 'failover: { detectNodeLoss: false }',
   'failover.parallelSyncs': 'failover: { parallelSyncs: 2 }',
   'failover.pollPeriods.info': 'failover: { pollPeriods: { info: 2s } }',

@@ -15,10 +15,12 @@ import {
 } from '../../../src/index.js';
 
 /**
- * A topology that sets every prop, except those that conflict with `migrateFrom`. The type makes the compiler fail if a
+ * A topology that sets every prop, except those that conflict with `migrateFrom` or `async`. The type makes the compiler fail if a
  * new prop is missing here.
  */
-export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'migrateTo' | 'restore' | 'standbyOf'>> = {
+export const EVERY_PROP: Required<
+  Omit<RedisSentinelProps, 'migrateTo' | 'restore' | 'standbyOf' | 'maxReadStaleness'>
+> = {
   name: 'every',
   namespace: 'caches',
   masterName: 'primary',
@@ -153,6 +155,7 @@ export const TOPOLOGIES: Record<string, RedisSentinelProps> = {
   'the defaults': {},
   'the strict profile': { profile: Profile.STRICT, namespace: 'caches' },
   'the cache profile': { profile: Profile.CACHE },
+  'bounded stale reads': { maxReadStaleness: Duration.millis(100) },
   'five servers': { servers: 5, writeSafety: { minReplicasToWrite: 2 } },
   'two servers and three separate Sentinels': {
     servers: 2,

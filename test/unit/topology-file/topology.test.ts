@@ -103,7 +103,7 @@ labels: { team: shop }
 annotations: { contact: shop@example.com }
 `;
   // `Required` makes this fail to compile if a new prop is missing. The omitted props conflict with `migrateFrom`.
-  const expected: Required<Omit<TopologyFileProps, 'migrateTo' | 'restore' | 'standbyOf'>> = {
+  const expected: Required<Omit<TopologyFileProps, 'migrateTo' | 'restore' | 'standbyOf' | 'maxReadStaleness'>> = {
     name: 'everything',
     namespace: 'caches',
     masterName: 'main',
@@ -241,6 +241,7 @@ test.each<[string, Partial<RedisSentinelProps>]>([
   ['engine: valkey', { engine: Engine.valkey() }],
   ['engine: { valkey: "8.1.1" }', { engine: Engine.valkey('8.1.1') }],
   ['sentinels: with-servers', { sentinels: Sentinels.withServers() }],
+  ['maxReadStaleness: 100ms', { maxReadStaleness: Duration.millis(100) }],
   ['profile: strict', { profile: Profile.STRICT }],
   ['profile: cache', { profile: Profile.CACHE }],
   ['auth: { secret: {} }', { auth: Auth.fromSecret() }],

@@ -32,7 +32,7 @@ import {
   maxmemoryBounds,
   memoryBudget,
 } from '../../server/memory-budget.js';
-import { neededCommand } from '../../server/needed-commands.js';
+import { hidesSwap, neededCommand } from '../../server/needed-commands.js';
 import {
   type DirectiveValue,
   directiveTexts,
@@ -296,6 +296,12 @@ function* directiveRules(
     };
   } else if (name === 'rename-command') {
     for (const renamed of directiveTexts(value)) {
+      if (hidesSwap(renamed)) {
+        yield {
+          path,
+          message: `'redisConfig.rename-command' must not give SWAPDB another name, got '${renamed}'. Disable it with 'SWAPDB ""', or remove this entry. The relay must notice each swap.`,
+        };
+      }
       const needed = neededCommand(renamed);
       if (needed === undefined) continue;
       yield {

@@ -1,9 +1,9 @@
 import { Duration } from 'cdk8s';
 import type { FailoverSettings } from '../../agent/environment.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
-import { duration, seconds } from '../../schema/quantities.js';
+import { duration, milliseconds, seconds } from '../../schema/quantities.js';
 import { count, flag } from '../../schema/value-kind.js';
-import type { Violation } from '../../schema/violation.js';
+import { isWithin, type Violation } from '../../schema/violation.js';
 import { Profile } from '../../server/profile.js';
 import { isOddFrom3, type MemberSettings, majorityOfReplicas } from './members.js';
 import type { PersistenceSettings } from './persistence.js';
@@ -42,10 +42,17 @@ export interface SafetyProps {
    * @default - set by the profile
    */
   readonly writeSafety?: WriteSafetyOptions;
+  /**
+   * Lets the master reply to a simple read without a round trip to another pod, if a majority has confirmed that master
+   * within this time. After a failover, the old master's replies can be this stale, but never have a value that can be lost.
+   * Requires the durable profile, and must be 10 ms to 1 s.
+   * @default - every read asks a majority, and is never stale
+   */
+  readonly maxReadStaleness?: Duration;
 }
 
 /** `WriteSafetyOptions` with all defaults filled in. `maxLag` is 0 if `minReplicasToWrite` is 0. */
-export type SafetySettings = Required<WriteSafetyOptions>;
+export type SafetySettings = Required<WriteSafetyOptions> & Pick<SafetyProps, 'maxReadStaleness'>;
 
 export const safetyKeys: EntriesOf<SafetyProps> = {
   writeSafety: mapping<WriteSafetyOptions>(
@@ -56,10 +63,11 @@ export const safetyKeys: EntriesOf<SafetyProps> = {
     },
     'writeSafety: { minReplicasToWrite: 1, maxLag: 2s }',
   ),
+  maxReadStaleness: duration('100ms'),
 };
 
 export function resolveSafety(
-  { writeSafety = {} }: SafetyProps,
+  { writeSafety = {}, maxReadStaleness }: SafetyProps,
   { profile }: ProfileSettings,
   { servers, hasSeparateSentinels }: MemberSettings,
 ): SafetySettings {
@@ -69,10 +77,11 @@ export function resolveSafety(
   const majority = needsMajority ? majorityOfReplicas(servers) : 0;
   const minReplicasToWrite = writeSafety.minReplicasToWrite ?? Math.max(profile.values.minReplicasToWrite, majority);
   const flowControl = writeSafety.flowControl ?? profile.values.flowControl;
-  if (minReplicasToWrite === 0) return { minReplicasToWrite, maxLag: Duration.seconds(0), flowControl: false };
+  if (minReplicasToWrite === 0)
+    return { minReplicasToWrite, maxLag: Duration.seconds(0), flowControl: false, maxReadStaleness };
   // The cache profile has no maxLag, so the async profile's value applies if the user requires replicas.
   const lagProfile = profile.values.minReplicasToWrite > 0 ? profile : Profile.ASYNC;
-  return { minReplicasToWrite, maxLag: writeSafety.maxLag ?? lagProfile.values.maxLag, flowControl };
+  return { minReplicasToWrite, maxLag: writeSafety.maxLag ?? lagProfile.values.maxLag, flowControl, maxReadStaleness };
 }
 
 export function* writeSafetyRules(
@@ -115,6 +124,23 @@ export function* writeSafetyRules(
     yield {
       path: ['writeSafety', 'maxLag'],
       message: `'maxLag' must be whole seconds and at least 1 s, got ${seconds(maxLag)} s. Use a value such as 2s. Replicas acknowledge once per second.`,
+    };
+  }
+}
+
+export function* stalenessRules({ maxReadStaleness, profile }: SafetySettings & ProfileSettings): Generator<Violation> {
+  if (maxReadStaleness === undefined) return;
+  const path = ['maxReadStaleness'];
+  const ms = milliseconds(maxReadStaleness);
+  if (!profile.values.holdsReplies) {
+    yield {
+      path,
+      message: `'maxReadStaleness' must not be set in the ${profile.values.name} profile. Remove it, or set 'profile: durable'. Only durable limits how stale a read can be.`,
+    };
+  } else if (!isWithin(ms, 10, 1000)) {
+    yield {
+      path,
+      message: `'maxReadStaleness' must be 10 to 1000 ms, got ${ms} ms. Use a value such as 100ms, or remove it to allow no stale read. A longer time makes no read faster.`,
     };
   }
 }

@@ -1,5 +1,10 @@
 import { request } from 'node:http';
-import { GATEWAY_HEARTBEAT_PATH, GATEWAY_SILENCE_MS, REFUSAL_HEARTBEAT } from '../../../contract/relay.js';
+import {
+  FSYNC_HEARTBEAT,
+  GATEWAY_HEARTBEAT_PATH,
+  GATEWAY_SILENCE_MS,
+  REFUSAL_HEARTBEAT,
+} from '../../../contract/relay.js';
 import type { Address } from '../../../redis/endpoint.js';
 import type { AgentContext } from '../agent-context.js';
 
@@ -16,6 +21,7 @@ export class GatewayMonitor {
   downAt: number;
   /** The last time at which the gateway has reported that it refuses clients. */
   refusedAt?: number;
+  private reportsFsyncs = false;
 
   constructor(
     private readonly context: Pick<AgentContext, 'clock' | 'changed'>,
@@ -23,6 +29,11 @@ export class GatewayMonitor {
   ) {
     this.downAt = context.clock.now() + STARTUP_MS;
     this.connect();
+  }
+
+  /** Whether the relay fsyncs the server's append-only file. */
+  get fsyncs(): boolean {
+    return this.reportsFsyncs && this.context.clock.now() < this.downAt;
   }
 
   private connect(): void {
@@ -37,6 +48,9 @@ export class GatewayMonitor {
   private receive(heartbeats: Buffer): void {
     if (heartbeats.includes(REFUSAL_HEARTBEAT)) this.refusedAt = this.context.clock.now();
     this.expireIn(GATEWAY_SILENCE_MS);
+    const fsyncs = heartbeats.toString().endsWith(FSYNC_HEARTBEAT);
+    if (fsyncs !== this.reportsFsyncs) this.context.changed();
+    this.reportsFsyncs = fsyncs;
   }
 
   private expireIn(ms: number): void {

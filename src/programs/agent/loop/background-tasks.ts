@@ -42,6 +42,8 @@ interface TaskDependencies {
   readonly lifecycle: Lifecycle;
   readonly executor: Executor;
   readonly sentinelOrders: SentinelOrders;
+  /** Whether the relay fsyncs the server's append-only file. */
+  relayFsyncs(): boolean;
   /** Logs an event, and counts it for the metrics. */
   readonly log: (event: AgentEvent) => void;
 }
@@ -98,6 +100,10 @@ export class BackgroundTasks implements PeriodicTask {
         const { report } = driver.memory.member;
         const { role, pending } = driver.memory.member.role;
         return report?.hasCaughtUp && pending === undefined && role?.kind === 'follower' ? role : undefined;
+      },
+      isFsyncLeftToRelay: () => {
+        const { role } = driver.memory.member.role;
+        return role?.kind === 'leader' && role.isWritable && parts.relayFsyncs();
       },
       reapply: (control) => driver.reapply(control),
       overridesAof: () => volume.isConverting || this.mayLackData,

@@ -58,6 +58,8 @@ export class Executor {
     private readonly expire: (server: MemberAddress) => void,
     private readonly snapshot: Pick<RestartSnapshot, 'request'>,
     private readonly guard: Pick<DataGuard, 'beforeDiscard' | 'beforeImport'>,
+    /** Makes the server fsync a mark before it replicates that mark. */
+    private readonly withServerFsync: (writeMark: () => Promise<void>) => Promise<void>,
   ) {
     this.diskProbe = new DiskProbe(context.settings.dataDir);
     this.markLink = new Link(serverLink(context, context.settings.local, 'mark'));
@@ -102,7 +104,7 @@ export class Executor {
     'flush-aof': () => this.flushAof(),
     'free-sentinels': () => this.closeBlockedSentinels(),
     unpause: ({ number }) => this.sendToLocal(['CLIENT', 'UNPAUSE'], number),
-    mark: (order) => this.mark(order),
+    mark: (order) => void this.withServerFsync(() => this.mark(order)),
     'ask-votes': ({ epoch, number }) => this.sentinels.requestVotes(epoch, number),
     'ask-given-votes': ({ number }) => this.sentinels.readVotes(number),
     announce: ({ master, epoch }) => this.sentinels.announce(master, epoch),

@@ -19,6 +19,7 @@ import { event } from '../state/events.js';
 import type { Substitute } from '../state/orders.js';
 import { activeOverride } from '../state/reports.js';
 import { DataGuard } from '../storage/data-guard.js';
+import { flushIncrements } from '../storage/flush-increments.js';
 import { RecordFile } from '../storage/record-file.js';
 import { hasStagedFiles, removeStagedFiles, useStagedFiles } from '../storage/staged-files.js';
 import { VolumeFacts } from '../storage/volume-writes.js';
@@ -49,12 +50,14 @@ export class AgentParts {
   /**
    * @param host the environment of the main loop
    * @param filesChanged called when a container's state may have changed
+   * @param relayFsyncs whether the relay fsyncs the server's append-only file
    */
   constructor(
     private readonly context: AgentContext,
     private readonly host: DriverHost,
     waiting: WaitTracker,
     filesChanged: () => void,
+    relayFsyncs: () => boolean,
   ) {
     const { settings, plan, clock, log } = context;
     this.transport = new SocketTransport(context);
@@ -120,12 +123,14 @@ export class AgentParts {
       (server) => peers.expireServer(server),
       { request: (obstacle) => this.prepareStop(localServer, obstacle) },
       this.guard,
+      (writeMark) => this.tasks.settingsGuard.fsync?.withServerFsync(writeMark) ?? writeMark(),
     );
     this.tasks = new BackgroundTasks(taskContext, {
       driver: this.driver,
       lifecycle: this.lifecycle,
       executor: this.executor,
       sentinelOrders: orders,
+      relayFsyncs,
       log: (event) => host.log(event),
     });
   }
@@ -144,6 +149,8 @@ export class AgentParts {
       const folder = await useStagedFiles(dataDir, data, report.ballot.epoch);
       if (folder) this.host.log(event('files-kept', { folder }));
     }
+    // A crashed master may have left writes that are not on disk, and the new process would report them as fsynced.
+    if (this.context.plan.holdsReplies) await flushIncrements(dataDir);
     const directives = await volume.prepareStart(data, substitute, needsFullSync);
     if (needsFullSync) await this.facts.write('skipped', false);
     return directives;

@@ -71,6 +71,13 @@ export function requiredRole({ ordinal, record, ballot }: Member, run: string | 
   return run !== undefined && run === record.joinedWith?.run ? { kind: 'leader', epoch, isWritable } : sealed;
 }
 
+/** Rule 11: returns a name of the record's term, or undefined if the agent has promised a later ballot. */
+export function termInForce({ promised, term }: EpochRecord): string | undefined {
+  return promised.epoch === term.epoch && term.master !== undefined
+    ? `${term.epoch}/${term.id}/${term.master}`
+    : undefined;
+}
+
 /** Returns the reports that are promises for `ballot`. */
 export function promisesFor<R extends Report>(ballot: Ballot, reports: readonly R[]): (R & { position: Position })[] {
   return reports.filter(

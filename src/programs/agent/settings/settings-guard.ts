@@ -20,7 +20,7 @@ import {
   onRejectionValue,
   type SettingValues,
 } from './decide/settings.js';
-import { FsyncOverride } from './fsync-override.js';
+import { FsyncPolicy } from './fsync-policy.js';
 
 const CHECK_INTERVAL_MS = 5000;
 const COMMAND_TIMEOUT_MS = 2000;
@@ -43,6 +43,8 @@ export interface SettingsGuardHost {
    * migration changes `propagation-error-behavior`, and checks for failed commands itself.
    */
   followerRole(): { readonly skipsRejected?: true } | undefined;
+  /** Whether the server is the master, and its relay fsyncs the append-only file. */
+  isFsyncLeftToRelay(): boolean;
   /** Makes the agent order the server's role or the Sentinel's down-after again. */
   reapply(control: 'role' | 'down-after'): void;
   log(event: AgentEvent): void;
@@ -57,7 +59,8 @@ export class SettingsGuard {
   private readonly changes = new Map<string, SettingChange & { readonly seenAt: number }>();
   private readonly expectedServer?: SettingValues;
   private readonly expectedSentinel?: SettingValues;
-  private readonly fsync?: FsyncOverride;
+  /** Undefined without an append-only file. */
+  readonly fsync?: FsyncPolicy;
   private wasRemoved = false;
 
   constructor(
@@ -68,7 +71,9 @@ export class SettingsGuard {
     const read = (name: string) => readFileSync(join(settings.configDir, name), 'utf8');
     if (plan.hasServer) this.expectedServer = expectedServerSettings(read('redis.conf'));
     if (this.expectedServer?.get('appendonly') === 'yes')
-      this.fsync = new FsyncOverride(context, `${this.expectedServer.get('appendfsync')}`);
+      this.fsync = new FsyncPolicy(context, `${this.expectedServer.get('appendfsync')}`, () =>
+        host.isFsyncLeftToRelay(),
+      );
     if (plan.hasSentinel) this.expectedSentinel = expectedSentinelSettings(read('sentinel.conf'), settings.quorum);
   }
 
@@ -92,7 +97,7 @@ export class SettingsGuard {
     return this.checks.due;
   }
 
-  /** @param fsync the expected `appendfsync`. Undefined without an append-only file. */
+  /** @param fsync the expected `appendfsync`. Undefined without an append-only file, or if it is unknown. */
   private async checkServer(fsync?: string): Promise<void> {
     const link = this.context.transport.localServer;
     if (!this.expectedServer || !link) return;
@@ -104,7 +109,9 @@ export class SettingsGuard {
     // A late CONFIG SET could apply to a master with another engine, so this setting is restored through the role.
     if (role && role === this.host.followerRole())
       await this.reapplyIfChanged('role', found, ON_REJECTION, onRejectionValue(role.skipsRejected === true));
-    const expected = fsync ? new Map(this.expectedServer).set('appendfsync', fsync) : this.expectedServer;
+    const expected = new Map(this.expectedServer);
+    if (fsync) expected.set('appendfsync', fsync);
+    else if (this.fsync) expected.delete('appendfsync');
     const changed = changedSettings(expected, found);
     await this.restore(link, ['CONFIG', 'SET'], changed);
     const readOnly = changed.find(({ setting }) => setting === 'replica-read-only');

@@ -1,19 +1,8 @@
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
+import { AOF_DIR, type AppendOnlyFiles, MANIFEST, parseManifest } from '../../../redis/aof-manifest.js';
 import { disk } from './file-system.js';
 
-/** The files of a multi-part AOF. */
-export interface AppendOnlyFiles {
-  readonly base?: string;
-  /** The names of the incremental files, oldest first. Two are in use during a rewrite. */
-  readonly increments: readonly string[];
-}
-
-/** The name of the AOF directory inside the server's data directory. */
-export const AOF_DIR = 'appendonlydir';
-export const MANIFEST = 'appendonly.aof.manifest';
-
 const FILE_NAME = /^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/;
-const MANIFEST_LINE = /^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;
 
 /** Reads the AOF manifest. Returns undefined if it is missing or malformed. */
 export async function readManifest(folder: string): Promise<AppendOnlyFiles | undefined> {
@@ -25,18 +14,7 @@ export async function readManifest(folder: string): Promise<AppendOnlyFiles | un
       if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') throw error;
       return '';
     });
-  if (!text.endsWith('\n')) return undefined;
-  let base: string | undefined;
-  const increments: string[] = [];
-  for (const line of text.slice(0, -1).split('\n')) {
-    const match = MANIFEST_LINE.exec(line);
-    if (!match) return undefined;
-    // A manifest only lists files in its own directory.
-    const name = basename(match[1] as string);
-    if (match[2] === 'b') base = name;
-    else if (match[2] === 'i') increments.push(name);
-  }
-  return { base, increments };
+  return parseManifest(text);
 }
 
 /** Returns the text of a manifest that lists the files. */

@@ -1,11 +1,12 @@
 // Checks the data files of a volume in either persistence format. Nothing in this file writes.
 
 import { basename, join } from 'node:path';
+import { AOF_DIR } from '../../../redis/aof-manifest.js';
 import { hasUnknownFormats } from '../../replication/engine.js';
 import { snapshotFlagPath } from '../config/paths.js';
 import type { VolumeData } from '../state/observed-state.js';
 import { UNKNOWN_POSITION } from '../state/position.js';
-import { AOF_DIR, listFiles, readAt } from './append-only.js';
+import { listFiles, readAt } from './append-only.js';
 import { disk } from './file-system.js';
 import { type CheckedIncrement, type CheckedIncrements, checkIncrements } from './increments.js';
 import { HEADER_BYTES, parseEngineVersion, readRdbHeader, whyUnreadable } from './rdb-header.js';

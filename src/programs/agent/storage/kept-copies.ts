@@ -3,7 +3,8 @@
 
 import { randomUUID } from 'node:crypto';
 import { basename, join } from 'node:path';
-import { listFiles, MANIFEST, readAt } from './append-only.js';
+import { MANIFEST } from '../../../redis/aof-manifest.js';
+import { listFiles, readAt } from './append-only.js';
 import { type DataSource, fingerprintOf, newestSource, SNAPSHOT } from './data-files.js';
 import { createFolder, lacksHardLinks, linkOrCopy, syncDirectory, syncFile } from './durable-files.js';
 import { disk, readIfExists } from './file-system.js';

@@ -3,7 +3,8 @@
 
 import { join } from 'node:path';
 import { KEY_COUNT_PREFIX } from '../../../contract/recovery.js';
-import { formatManifest, MANIFEST } from './append-only.js';
+import { MANIFEST } from '../../../redis/aof-manifest.js';
+import { formatManifest } from './append-only.js';
 import { createFolder, replaceFileOnDisk } from './durable-files.js';
 import { disk } from './file-system.js';
 import type { SalvagePlan } from './salvage-plan.js';

@@ -1,9 +1,9 @@
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
+import { AOF_DIR } from '../../../redis/aof-manifest.js';
 import { readText } from '../common/files.js';
 import { restartNotePath } from '../config/paths.js';
 import type { VolumeData } from '../state/observed-state.js';
-import { AOF_DIR } from './append-only.js';
 import { checkData, type DataSource, fingerprintOf, SNAPSHOT } from './data-files.js';
 import { formatChecked, parseChecked, replaceFileOnDisk, setFlagFile } from './durable-files.js';
 import { disk } from './file-system.js';

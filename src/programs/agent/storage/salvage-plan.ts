@@ -5,10 +5,11 @@ import {
   type LaterWrites,
   SET_OVERHEAD_BYTES,
 } from '../../../contract/recovery.js';
+import { MANIFEST } from '../../../redis/aof-manifest.js';
 import { TailChecksum } from '../../replication/rdb/checksum.js';
 import { CHECKSUM_BYTES, emptyDump, MalformedData, OPCODE } from '../../replication/rdb/format.js';
 import { findReadablePart } from '../../replication/rdb/records.js';
-import { type ByteRange, formatManifest, MANIFEST, readChunks, sizeWithoutZeros } from './append-only.js';
+import { type ByteRange, formatManifest, readChunks, sizeWithoutZeros } from './append-only.js';
 import { checkData, type DataSource } from './data-files.js';
 import { replaceFileOnDisk } from './durable-files.js';
 import { disk } from './file-system.js';

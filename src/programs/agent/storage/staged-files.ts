@@ -2,9 +2,9 @@
 // once an election has chosen the server, so a request that is withdrawn changes nothing.
 
 import { basename, join } from 'node:path';
+import { AOF_DIR } from '../../../redis/aof-manifest.js';
 import { repairPath } from '../config/paths.js';
 import type { VolumeData } from '../state/observed-state.js';
-import { AOF_DIR } from './append-only.js';
 import { newestSource, SNAPSHOT } from './data-files.js';
 import { createFolder, replaceFileOnDisk } from './durable-files.js';
 import { disk } from './file-system.js';

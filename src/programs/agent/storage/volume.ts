@@ -1,11 +1,12 @@
 import { basename, join } from 'node:path';
+import { AOF_DIR, MANIFEST } from '../../../redis/aof-manifest.js';
 import { factPath, repairPath, snapshotFlagPath } from '../config/paths.js';
 import type { Repair } from '../protocol/position.js';
 import { type AgentEvent, event } from '../state/events.js';
 import type { VolumeData } from '../state/observed-state.js';
 import type { Substitute } from '../state/orders.js';
 import { NO_DATA } from '../state/position.js';
-import { AOF_DIR, formatManifest, MANIFEST, readChunks, sequenceOf } from './append-only.js';
+import { formatManifest, readChunks, sequenceOf } from './append-only.js';
 import { type CheckedData, checkData, type DataSource, fingerprintOf, newestSource, SNAPSHOT } from './data-files.js';
 import { createFolder, linkOrCopy, replaceFileOnDisk, setFlagFile, syncDirectory } from './durable-files.js';
 import { disk, readIfExists } from './file-system.js';

@@ -22,12 +22,14 @@ export function hasWritten(earlier: string | undefined, later: string | undefine
 /**
  * Returns the command with which to wait next, and its number of replicas. Undefined if the reply may be released.
  * @param needsFsync false if the master has not written since a marker that a majority has confirmed on disk
+ * @param isFlushed whether the relay has fsynced the master's file up to `offset`
  */
 export function nextWait(
   { replicas, fsynced }: WaitResult,
   { peers, required }: RelayAccess,
   offset: number,
   needsFsync: boolean,
+  isFlushed: boolean,
 ): [WaitCommand, number] | undefined {
   const ahead = replicas.filter((replica) => replica.state === 'online' && isAhead(replica, offset));
   // The archiver and the mover announce no port. They report no fsync, so WAITAOF never counts them.
@@ -36,10 +38,20 @@ export function nextWait(
   // A replica reports its fsynced offset before it fsyncs the writes that arrived with the request, and then not for a
   // second. WAITAOF is therefore sent only after WAIT has shown that the peers have processed the writes.
   if (own < required) return ['WAIT', ahead.length + required - own];
-  if (!needsFsync) return undefined;
+  if (!needsFsync || !fsynced) return undefined;
   // WAITAOF does not report which replicas it counted, so assume that it counted every foreign server.
   const needed = required + servers.length - own;
-  return !fsynced || (fsynced.locally && fsynced.replicas >= needed) ? undefined : ['WAITAOF', needed];
+  if (fsynced.replicas < needed) return ['WAITAOF', needed];
+  // An election trusts a restarted master to have every acknowledged write, even if a majority has it without that master.
+  return fsynced.locally || isFlushed ? undefined : ['FSYNC', 0];
+}
+
+/**
+ * Whether no later term had begun when the peers were asked for their `terms`, if the pod's own agent was in `term` too.
+ * An election needs the promises of a majority, and an agent leaves its term before it promises.
+ */
+export function isStillInTerm(terms: readonly (string | undefined)[], term: string, required: number): boolean {
+  return terms.filter((reported) => reported === term).length >= required;
 }
 
 /** Whether a new master, whose own data is confirmed, has everything on which a reply of the old master depends. */

@@ -46,10 +46,10 @@ export class GroupCommit {
     this.hasReplies = true;
   }
 
-  /** Calls `forward` now, or when the next group starts. Keeps the order. */
-  submit(forward: () => void): void {
+  /** Calls `forward` now, or when the next group starts. */
+  submit(forward: () => void, mayWrite: () => boolean): void {
     const { delayed } = this;
-    if (delayed.length === 0 && this.isOpen) forward();
+    if ((delayed.length === 0 && this.isOpen) || !mayWrite()) forward();
     else if (delayed.push(forward) === 1) {
       const limitMs = Math.min(Math.ceil(MAX_DELAY_FSYNCS * this.fsyncMs), MAX_DELAY_MS);
       this.host.after(limitMs, () => this.delayed === delayed && this.startGroup());

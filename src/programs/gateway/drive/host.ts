@@ -16,6 +16,8 @@ export interface ReplicationView {
   readonly previous?: { readonly replicationId: string; readonly offset: number };
   /** A value that changes with every write to the append-only file. Undefined if it is unknown, as during a rewrite. */
   readonly fileVersion?: string;
+  /** The size of the append-only files once they have all writes so far. Undefined if it is unknown, or the file is off. */
+  readonly fileBytes?: number;
   readonly linkUp: boolean;
   readonly replicas: readonly Omit<ListedReplica, 'lagMs'>[];
 }
@@ -26,12 +28,13 @@ export interface WaitResult extends ReplicationView {
   readonly fsynced?: { readonly locally: boolean; readonly replicas: number };
 }
 
-export type WaitCommand = 'WAIT' | 'WAITAOF';
+/** `WAITAOF` waits for the replicas' fsync, and `FSYNC` for that of the server itself. */
+export type WaitCommand = 'WAIT' | 'WAITAOF' | 'FSYNC';
 
 /** A pipelined connection to the pod's server. It never reconnects. Callbacks run later, in the order of the calls. */
 export interface RelayLink {
   readonly isClosed: boolean;
-  /** @param withFile whether to read `fileVersion` too */
+  /** @param withFile whether to read `fileVersion` and `fileBytes` too */
   info(done: (view: ReplicationView | Failure) => void, withFile: boolean): void;
   /** Adds a command that changes no data to the replication stream. A write pause blocks it. */
   publish(done: (failure?: Failure) => void): void;
@@ -45,6 +48,34 @@ export interface RelayLink {
     done: (result: WaitResult | Failure) => void,
     expectsFsync: boolean,
   ): void;
+  close(): void;
+}
+
+/** @param ms the duration of the fsync */
+export type FlushCallback = (isOnDisk: boolean, ms: number) => void;
+
+/** The append-only file of the pod's server. */
+export interface RelayFile {
+  /** Fsyncs the file. That fails if the file had fewer bytes, or if any fsync since `reset()` has failed. */
+  flush(bytes: number, done: FlushCallback): void;
+  /** Called at the end of a tenure. */
+  reset(): void;
+}
+
+/** A connection on which the pod's server reports the keys that it changes. It never reconnects. */
+export interface KeyWatch {
+  /**
+   * Calls `done` later, once the changes before all replies that have arrived so far have been reported. The first call
+   * reports all keys as changed.
+   */
+  sync(done: (isComplete: boolean) => void): void;
+  close(): void;
+}
+
+/** A connection to the gateway of another pod. */
+export interface Witness {
+  /** Calls `done` later, with that gateway's `RelayHost.term()` from some moment after this call. Undefined after a failure. */
+  ask(done: (term?: string) => void): void;
   close(): void;
 }
 
@@ -92,7 +123,19 @@ export interface RelayHost {
   connect(): RelayLink;
   /** Sends `INFO` through a peer's relay. */
   askPeer(peer: string, done: (reply: PeerReply) => void): void;
+  readonly file: RelayFile;
+  /** Makes the replicas report their fsynced offsets. It affects only speed. */
+  requestAcks(): void;
+  /** Returns the term that the pod's agent is in, or undefined if the agent may have promised a later ballot. */
+  term(): string | undefined;
+  /** @param changed gets undefined if any key may have changed */
+  watchKeys(changed: (keys?: readonly string[]) => void): KeyWatch;
+  connectWitness(peer: string): Witness;
+  /** How long the witnesses' replies are valid for later reads, in milliseconds. 0 allows no stale read. */
+  readonly maxStaleMs: number;
   readonly report: {
+    /** Counts replies that were released without a confirmation. */
+    readClean(replies: number): void;
     confirmed(seconds: number): void;
     closed(reason: CloseReason, connections: number, cause: string): void;
   };

@@ -1,5 +1,6 @@
 import type { CloseReason, RelayAccess } from '../../../contract/relay.js';
 import { describe, type Failure } from '../../../redis/outcome.js';
+import { CleanReads, type ReadCallback } from './clean-reads.js';
 import { hasWritten, inherits, nextWait } from './confirming-peers.js';
 import { GroupCommit } from './group-commit.js';
 import type {
@@ -26,12 +27,8 @@ const SUSPEND_MS = 1000;
  * trip. With 1, that would apply to every read of a client that alternates between reads and writes.
  */
 const STEADY_WRITES = 2;
-/**
- * Reading the file's version costs about 5% of the throughput, and saves nothing while clients keep writing. A busy relay
- * then reads it in only `FILE_CHECKS` of every `FILE_CHECK_PERIOD` confirmations, and assumes a write in the others.
- */
-const FILE_CHECKS = 3;
-const FILE_CHECK_PERIOD = 32;
+/** After a faster fsync, asking the replicas for theirs again costs more than it saves. */
+const MIN_ACK_REQUEST_MS = 0.8;
 /** The errors for commands that were not executed. Clients know their first words from the server. */
 const NO_MAJORITY = 'NOREPLICAS Not enough good replicas to confirm a reply.';
 const NOT_MASTER = "READONLY You can't write against a read only replica. This port serves only the master's clients.";
@@ -57,6 +54,10 @@ interface Marker {
   offset: number;
   /** The version of the master's file at that offset. */
   fileVersion?: string;
+  fileBytes?: number;
+  /** The relay's fsync of that file. */
+  flush?: 'running' | 'done' | 'failed';
+  afterFlush?: () => void;
   isPublished: boolean;
 }
 
@@ -72,6 +73,7 @@ interface Orphans {
  *
  * A reply is released only once a majority has confirmed a marker that was sent after the reply arrived. One
  * confirmation runs at a time, and serves all clients. Timers decide only when to forward and when to give up.
+ * `CleanReads` releases most reads sooner.
  *
  * A tenure is a period in which the server keeps its role and replication ID. Each session belongs to one tenure, so a
  * reply from before a restart or a full sync is never confirmed afterwards. When a tenure ends, its held replies are
@@ -100,6 +102,7 @@ export class Relay {
   /** The number of confirmations in a row that may have included a write. */
   private writesInARow = 0;
   private readonly groups: GroupCommit;
+  private readonly reads: CleanReads;
   private isScheduled = false;
   private isWatching = false;
   /** Whether no reply has arrived since the last request was forwarded. */
@@ -114,6 +117,7 @@ export class Relay {
   constructor(private readonly host: RelayHost) {
     this.groups = new GroupCommit(host);
     this.peers = new PeerWatch(host);
+    this.reads = new CleanReads(host, () => this.openBatch?.ticket ?? this.lastTicket + 1);
   }
 
   /** How long the oldest reply or new client has waited, or 0. */
@@ -132,13 +136,23 @@ export class Relay {
     this.collect().clients.push(client);
   }
 
-  /** Calls `forward` when the request that just arrived should go to the server. Keeps the order. */
-  submit(forward: () => void): void {
+  /** Calls `forward` when the request that just arrived should go to the server. */
+  submit(forward: () => void, mayWrite: () => boolean): void {
     this.watch();
     this.groups.submit(() => {
       this.awaitsReply = true;
       forward();
-    });
+    }, mayWrite);
+  }
+
+  /**
+   * Checks a reply that has just arrived and depends only on these keys, and calls `done` later. Returns false instead if
+   * the reply must be held.
+   */
+  check(session: RelaySession, keys: readonly string[], done: ReadCallback): boolean {
+    if (this.tenure?.role !== 'master' || this.suspension || !this.sessions.has(session)) return false;
+    this.awaitsReply = false;
+    return this.reads.check(keys, this.access, done);
   }
 
   /**
@@ -227,17 +241,17 @@ export class Relay {
     } else if (nextMarker && spareLink?.isClosed === false) {
       [this.link, this.spareLink] = [spareLink, link];
       this.waitForMajority(spareLink, nextMarker);
-    } else this.waitForMajority(link, this.mark(link, this.tenure, true));
+    } else this.waitForMajority(link, this.mark(link, this.tenure));
   }
 
   private markAhead(): void {
     const { tenure, openBatch, nextMarker } = this;
     if (tenure?.role !== 'master' || !openBatch?.replies.length || nextMarker?.isPublished === false) return;
     if (this.spareLink?.isClosed !== false) this.spareLink = this.host.connect();
-    this.nextMarker = this.mark(this.spareLink, tenure, this.writesInARow % FILE_CHECK_PERIOD < FILE_CHECKS);
+    this.nextMarker = this.mark(this.spareLink, tenure);
   }
 
-  private mark(link: RelayLink, tenure: ReplicationView, withFile: boolean): Marker {
+  private mark(link: RelayLink, tenure: ReplicationView): Marker {
     const sentAt = this.host.now();
     const marker: Marker = { batch: this.batches.at(-1) as Batch, offset: Infinity, isPublished: false };
     this.openBatch = undefined;
@@ -251,9 +265,11 @@ export class Relay {
         marker.offset = view.offset;
         marker.fileVersion = view.fileVersion;
         marker.batch.offset ??= view.offset;
-        this.groups.observeMarker(hasWritten(this.confirmedVersion, view.fileVersion) ? this.host.now() - sentAt : 0);
+        marker.fileBytes = view.fileBytes;
+        if (hasWritten(this.confirmedVersion, view.fileVersion)) this.flush(marker, this.host.now() - sentAt);
+        else this.groups.observeMarker(0);
       } else if (this.tenure === tenure) this.endTenure('role-changed', TENURE_ENDED);
-    }, withFile);
+    }, true);
     link.publish((failure) => {
       marker.isPublished = !failure;
       if (failure) discard(failure);
@@ -262,15 +278,34 @@ export class Relay {
     return marker;
   }
 
+  /** @param waitedMs how long the marker has waited for the server, which may have run the fsync itself */
+  private flush(marker: Marker, waitedMs: number): void {
+    marker.flush = 'running';
+    this.host.file.flush(marker.fileBytes ?? Infinity, (isOnDisk, ms) => {
+      marker.flush = isOnDisk ? 'done' : 'failed';
+      this.groups.observeMarker(Math.max(waitedMs, ms));
+      if (this.confirmation !== marker) return;
+      if (marker.afterFlush) marker.afterFlush();
+      // A request that is sent now reaches the replicas just after their fsync, one round trip before that of `WAITAOF`.
+      else if (ms >= MIN_ACK_REQUEST_MS) this.host.requestAcks();
+    });
+  }
+
   private waitForMajority(link: RelayLink, marker: Marker): void {
     const { access } = this;
     const needsFsync = () => hasWritten(this.confirmedVersion, marker.fileVersion);
     const wait = (command: WaitCommand, replicas: number) => {
       const done = (result: WaitResult) => {
-        const next = nextWait(result, access, marker.offset, needsFsync());
+        const next = nextWait(result, access, marker.offset, needsFsync(), marker.flush === 'done');
+        if (next?.[0] === 'FSYNC' && marker.flush === undefined) this.flush(marker, 0);
+        if (next?.[0] === 'FSYNC' && marker.flush === 'running') {
+          marker.afterFlush = () => done(result);
+          return;
+        }
         if (!next) {
           this.writesInARow = needsFsync() ? this.writesInARow + 1 : 0;
           this.confirmedVersion = marker.fileVersion;
+          this.reads.confirmed(marker.batch.ticket);
           return this.release(result, this.batches.indexOf(marker.batch) + 1);
         }
         this.lacksReplicas = connectedPeers(result, access) < access.required;
@@ -374,6 +409,8 @@ export class Relay {
   /** Closes all sessions, except those whose replies a new master may still confirm. New clients keep waiting. */
   private endTenure(reason: CloseReason, cause: string): void {
     const { tenure, host } = this;
+    this.reads.stop();
+    host.file.reset();
     const held = this.batches.map((batch) => ({ ...batch, replies: batch.replies.splice(0) }));
     const batches = reason === 'unconfirmed' ? [] : provenBatches(held, () => true);
     const waiting = new Set(batches.flatMap(({ replies }) => replies.map(({ session }) => session)));

@@ -1,8 +1,9 @@
+import { TERM_COMMAND } from '../../../contract/relay.js';
 import type { Request } from './request.js';
 
 /** Commands that can read or change data. A session must be admitted before it sends one. */
 const DATA_COMMANDS = {
-  /** Has no effect, and can run on a shared connection. */
+  /** Has no effect, and depends only on the keys that `keysOf` returns. It can run on a shared connection. */
   lookup: [
     'get mget getrange strlen exists ttl pttl type getbit hget hmget hgetall hexists hlen hkeys hvals hstrlen',
     'lindex llen lrange scard sismember smismember smembers xlen xrange xrevrange',
@@ -40,6 +41,8 @@ const CONTROL_COMMANDS = {
   /** Ends a transaction. Before its session is admitted, a transaction can contain only control commands. */
   exec: ['exec'],
   discard: ['discard'],
+  /** Gets its reply from the relay. */
+  term: [TERM_COMMAND],
   /** Starts a copy of the replication stream or of all commands. Confirming that copy would add to it, without end. */
   feed: ['replconf psync sync monitor'],
 };
@@ -98,6 +101,11 @@ export function kindOf(request: Request): CommandKind {
   for (let at = bounds[0] as number; node && at < (bounds[1] as number); at++)
     node = node.next[letterOf(bytes[at] as number)];
   return node ? (node.byArguments?.(request) ?? node.kind) : 'other';
+}
+
+/** Returns the keys of a lookup, with one character for each byte. */
+export function keysOf(request: Request): string[] {
+  return request.count > 2 && /^(mget|exists)$/i.test(request.text(0)) ? request.texts().slice(1) : [request.text(1)];
 }
 
 export function touchesData(kind: CommandKind): boolean {

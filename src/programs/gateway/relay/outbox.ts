@@ -2,10 +2,12 @@ import type { BufferBudget, Wire } from './wire.js';
 
 /** The ticket of bytes that need no confirmation. */
 export const UNHELD = 0;
+/** The ticket of a read until the relay has decided whether it needs a confirmation. */
+export const UNDECIDED = Number.MAX_SAFE_INTEGER;
 
-interface Entry {
+export interface Entry {
   readonly bytes: Buffer;
-  readonly ticket: number;
+  ticket: number;
   /** The number of replies in `bytes` if all are complete and belong to commands without an effect. Otherwise 0. */
   readonly reads: number;
 }
@@ -15,6 +17,7 @@ export class Outbox {
   /** The size of the waiting replies. */
   bytes = 0;
   private entries: Entry[] = [];
+  private released = UNHELD;
 
   constructor(
     private readonly client: Wire,
@@ -25,12 +28,17 @@ export class Outbox {
     return this.entries.length === 0;
   }
 
-  add(bytes: Buffer, ticket: number, reads = 0): void {
+  add(entry: Entry): void {
+    const { bytes, ticket } = entry;
+    const { entries } = this;
     if (ticket === UNHELD && this.isEmpty) {
       this.client.write(bytes);
       return;
     }
-    this.entries.push({ bytes, ticket, reads });
+    // A confirmation also covers all earlier replies.
+    if (ticket !== UNHELD && ticket !== UNDECIDED)
+      for (let at = entries.length - 1; entries[at]?.ticket === UNDECIDED; at--) (entries[at] as Entry).ticket = ticket;
+    entries.push(entry);
     this.bytes += bytes.length;
     this.budget.used += bytes.length;
   }
@@ -38,8 +46,9 @@ export class Outbox {
   /** Sends the replies with this ticket or an earlier one, in one write. */
   release(ticket: number): void {
     const { entries } = this;
+    this.released = Math.max(this.released, ticket);
     let count = 0;
-    while (count < entries.length && (entries[count] as Entry).ticket <= ticket) count++;
+    while (count < entries.length && (entries[count] as Entry).ticket <= this.released) count++;
     if (count === 0) return;
     const bytes = count === 1 ? (entries.shift() as Entry).bytes : Buffer.concat(entries.splice(0, count).map(bytesOf));
     this.bytes -= bytes.length;

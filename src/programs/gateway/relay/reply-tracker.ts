@@ -10,13 +10,18 @@ const REFUSAL =
 const MAX_REFUSAL_BYTES = 512;
 /** A client with more unanswered groups of commands is no longer tracked, which bounds the memory for it. */
 const MAX_RUNS = 4096;
+/** Behind this many groups, the keys of a lookup are not recorded, so its reply needs a confirmation. */
+const MAX_KEYED_RUNS = 256;
+const MAX_KEYED_BYTES = 64 * 1024;
 
-/** Consecutive commands that await their replies. Only ordinary commands share a run. */
+/** Consecutive commands that await their replies. Only ordinary commands without `keys` share a run. */
 interface Run {
   kind: CommandKind;
   count: number;
   readonly args?: readonly string[];
   readonly edit?: ReplyEditor;
+  /** The keys of a single lookup. */
+  readonly keys?: readonly string[];
 }
 
 /** Returns the text to send instead of a whole reply. Both have one character for each byte. */
@@ -26,8 +31,11 @@ export type ReplyEditor = (reply: string) => string;
  * Receives a part of the replies.
  * @param hasData false if the bytes certainly acknowledge no write and show no data
  * @param reads the number of replies, if all are complete and belong to commands without an effect. Otherwise 0.
+ * @param keys the only keys on which the bytes depend, if those are known and the bytes acknowledge no write
  */
-export type ReplyReceiver = (bytes: Buffer, hasData: boolean, reads: number) => void;
+export type ReplyReceiver = (bytes: Buffer, hasData: boolean, reads: number, keys?: readonly string[]) => void;
+
+const sizeOf = (keys: readonly string[]): number => keys.reduce((sum, { length }) => sum + length + 32, 0);
 
 /** Whether a whole reply is an error with which the server has refused to run the command. */
 export function isRefusal(bytes: Buffer, start: number, end: number): boolean {
@@ -55,6 +63,9 @@ export class ReplyTracker {
   private partStart = 0;
   private partHasData = false;
   private partReads = 0;
+  private partKeys?: string[] = [];
+  /** The size of the keys in `runs`. */
+  private keyedBytes = 0;
 
   constructor(private readonly deliver: ReplyReceiver) {}
 
@@ -81,10 +92,18 @@ export class ReplyTracker {
     if (kind === 'opaque' || kind === 'feed' || mayLackReply || runs.length >= MAX_RUNS) this.isTracking = false;
     if (!this.isTracking) return;
     const last = runs[runs.length - 1];
-    if (last && isOrdinary(kind) && isOrdinary(last.kind)) {
+    if (last && !last.keys && isOrdinary(kind) && isOrdinary(last.kind)) {
       last.count++;
       if (!onlyReads(kind)) last.kind = 'other';
-    } else runs.push({ kind, count: 1, args, edit });
+    } else runs.push({ kind, count: 1, args, edit, keys: undefined });
+  }
+
+  expectLookup(keys: readonly string[]): void {
+    const bytes = sizeOf(keys);
+    if (this.isTracking && this.runs.length < MAX_KEYED_RUNS && this.keyedBytes + bytes <= MAX_KEYED_BYTES) {
+      this.keyedBytes += bytes;
+      this.runs.push({ kind: 'lookup', count: 1, args: undefined, edit: undefined, keys });
+    } else this.expect('lookup');
   }
 
   receive(bytes: Buffer, length: number): void {
@@ -96,35 +115,46 @@ export class ReplyTracker {
       const end = scanner.next(bytes, start, length);
       at = end < 0 ? length : end;
       if (isStart) this.observe(run, bytes[start] === MINUS);
-      if (end >= 0 && --run.count === 0) runs.shift();
+      if (end >= 0 && --run.count === 0) {
+        runs.shift();
+        if (run.keys) this.keyedBytes -= sizeOf(run.keys);
+      }
       if (run.edit) this.edit(run.edit, bytes, start, at);
-      else if (isStart && end >= 0) this.addReply(run.kind, bytes, start, end);
-      else this.addData();
+      else if (isStart && end >= 0) this.addReply(run, bytes, start, end);
+      else this.addPart(run.keys);
     }
     if (at < length) {
       this.isTracking = false;
       this.hasSucceeded ||= bytes[at] !== MINUS;
-      this.addData();
+      this.addPart(undefined);
     }
     this.deliverPart(bytes, length);
     this.partStart = 0;
   }
 
-  private addReply(kind: CommandKind, bytes: Buffer, start: number, end: number): void {
-    this.partHasData ||= !this.isWithoutData(kind, bytes, start, end);
+  private addReply({ kind, keys }: Run, bytes: Buffer, start: number, end: number): void {
+    if (!this.isWithoutData(kind, bytes, start, end)) this.addData(keys);
     this.partReads += onlyReads(kind) && !this.isInTransaction ? 1 : -Infinity;
   }
 
-  private addData(): void {
-    this.partHasData = true;
+  /** Adds bytes that are not a whole reply to a known request. */
+  private addPart(keys: readonly string[] | undefined): void {
+    this.addData(keys);
     this.partReads = -Infinity;
   }
 
+  private addData(keys: readonly string[] | undefined): void {
+    this.partHasData = true;
+    if (keys) this.partKeys?.push(...keys);
+    else this.partKeys = undefined;
+  }
+
   private deliverPart(bytes: Buffer, end: number): void {
-    const { partStart, partHasData, partReads } = this;
-    if (end > partStart) this.deliver(copyOf(bytes, partStart, end), partHasData, Math.max(partReads, 0));
+    const { partStart, partHasData, partReads, partKeys } = this;
+    if (end > partStart) this.deliver(copyOf(bytes, partStart, end), partHasData, Math.max(partReads, 0), partKeys);
     this.partHasData = false;
     this.partReads = 0;
+    this.partKeys = [];
   }
 
   private edit(editor: ReplyEditor, bytes: Buffer, start: number, end: number): void {

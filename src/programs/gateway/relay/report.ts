@@ -13,7 +13,13 @@ export class RelayReport {
   private readonly closedCounts = new Map<CloseReason, number>();
   private readonly loggedAt = new Map<CloseReason, number>();
 
+  private cleanReads = 0;
+
   constructor(private readonly log: Logger<RelayEvent>) {}
+
+  readClean(replies: number): void {
+    this.cleanReads += replies;
+  }
 
   confirmed(seconds: number): void {
     this.latency.observe(seconds);
@@ -38,6 +44,7 @@ export class RelayReport {
         'relay_confirmation_seconds',
         'Time that replies waited for the replicas to confirm them (the longest wait in each batch).',
       ),
+      counter('relay_clean_reads_total', 'Replies to reads that waited for no fsync.', this.cleanReads),
       counter(
         'relay_closed_connections_total',
         'Client connections that the relay closed, by reason.',

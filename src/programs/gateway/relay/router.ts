@@ -1,5 +1,5 @@
 import { encodeCommands } from '../../../redis/encode.js';
-import { type CommandKind, isOrdinary, kindOf, touchesData } from './commands.js';
+import { type CommandKind, isOrdinary, keysOf, kindOf, touchesData } from './commands.js';
 import { type RelayPorts, withPublishedPorts } from './published-ports.js';
 import { isRefusal, type ReplyEditor, type ReplyReceiver, ReplyTracker } from './reply-tracker.js';
 import { INCOMPLETE, Request } from './request.js';
@@ -22,6 +22,9 @@ export interface RouterServices {
    * @returns the number of replicas, or Infinity if all have the writes
    */
   countReplicas(args: readonly string[], signal: AbortSignal): Promise<number>;
+  /** Called if a client waits for the server's own fsync. */
+  needsServerFsync(): void;
+  term(): string | undefined;
 }
 
 /** The session of a router. */
@@ -50,7 +53,8 @@ export class Router implements Sharer {
   readonly replies: ReplyTracker;
   /** The command that is on a shared connection. */
   private sharedRequest?: Buffer;
-  private sharedKind: 'lookup' | 'update' = 'lookup';
+  /** The keys of that command. Undefined unless it is a lookup. */
+  private sharedKeys?: string[];
   /** The number of commands that must use the client's own connection before another one is shared. */
   private ownCommands = 0;
   /** Finds the end of a request that is forwarded in parts. */
@@ -92,7 +96,8 @@ export class Router implements Sharer {
       this.ownCommands = Math.max(this.ownCommands, OWN_AFTER_PIPELINE);
       return 0;
     }
-    const start = typeof this.counting === 'number' ? this.sendCountedWait(bytes, this.counting) : 0;
+    const start =
+      typeof this.counting === 'number' ? this.sendCountedWait(bytes, this.counting) : this.replyWithTerms(bytes);
     let at = start;
     while (at < bytes.length) {
       if (session.isAdmitted && !replies.isTracking) at = bytes.length;
@@ -112,16 +117,28 @@ export class Router implements Sharer {
   }
 
   sharedReply(reply: Buffer | undefined): void {
-    const { session, sharedKind } = this;
+    const { session, sharedKeys: keys } = this;
     const sent = this.sharedRequest as Buffer;
     this.sharedRequest = undefined;
     if (!reply || reply.length > LARGE_REPLY_BYTES) this.ownCommands = OWN_AFTER_LARGE_REPLY;
-    if (reply) session.deliver(reply, !isRefusal(reply, 0, reply.length), sharedKind === 'lookup' ? 1 : 0);
-    else if (sharedKind === 'lookup') {
-      this.replies.expect(sharedKind);
+    if (reply) session.deliver(reply, !isRefusal(reply, 0, reply.length), keys ? 1 : 0, keys);
+    else if (keys) {
+      this.replies.expectLookup(keys);
       session.send(sent, 0, sent.length);
     } else session.abort();
     session.resume();
+  }
+
+  /** Replies to the requests of a peer's `Witness` at the start of `bytes`. Returns the index after them. */
+  private replyWithTerms(bytes: Buffer): number {
+    const { session, replies } = this;
+    if (session.isAdmitted || !replies.isIdle || !replies.hasSucceeded) return 0;
+    let at = 0;
+    for (let end = request.scan(bytes, 0); end >= 0 && kindOf(request) === 'term'; end = request.scan(bytes, at)) {
+      at = end;
+      session.deliver(Buffer.from(`+${this.services.term() ?? ''}\r\n`), false, 0);
+    }
+    return at;
   }
 
   /** Returns the kind of the scanned request, or undefined if it must wait. */
@@ -151,7 +168,7 @@ export class Router implements Sharer {
     if (outcome === 'denied') replies.login.makeUnique();
     if (outcome !== 'sent') return false;
     this.sharedRequest = bytes;
-    this.sharedKind = kind;
+    this.sharedKeys = kind === 'lookup' ? keysOf(request) : undefined;
     if (kind === 'update') this.replicasOfUpdates = 0;
     return true;
   }
@@ -159,6 +176,7 @@ export class Router implements Sharer {
   /** Before a `WAIT`, counts the replicas that have the client's shared updates. Returns whether that takes time. */
   private startsCounting(): boolean {
     this.replies.login.makeUnique();
+    if (/^waitaof$/i.test(request.text(0)) && request.text(1) !== '0') this.services.needsServerFsync();
     if (this.replicasOfUpdates === Infinity || this.replies.mayQueue) return false;
     const startedAt = performance.now();
     this.counting = new AbortController();
@@ -187,7 +205,8 @@ export class Router implements Sharer {
     const { replies } = this;
     if (this.ownCommands > 0) this.ownCommands--;
     if (kind === 'feed' && replies.isIdle) this.session.leave();
-    replies.expect(kind, kind === 'login' ? request.texts() : undefined, this.editorOf(kind));
+    if (kind === 'lookup') replies.expectLookup(keysOf(request));
+    else replies.expect(kind, kind === 'login' ? request.texts() : undefined, this.editorOf(kind));
   }
 
   private editorOf(kind: CommandKind): ReplyEditor | undefined {
@@ -203,6 +222,15 @@ export class Router implements Sharer {
 /** Returns the kind of a request that is irregular, or too large to be buffered. */
 function kindOfFragment(result: number): CommandKind {
   return result === INCOMPLETE && request.count > 0 && isOrdinary(kindOf(request)) ? 'other' : 'opaque';
+}
+
+/** Whether these bytes may have any request but a lookup. */
+export function mayWrite(bytes: Buffer): boolean {
+  for (let at = 0; at < bytes.length; ) {
+    at = request.scan(bytes, at);
+    if (at < 0 || kindOf(request) !== 'lookup') return true;
+  }
+  return false;
 }
 
 /** Returns the number of replies that a client expects for these bytes, as far as that is certain, and at least 1. */

@@ -21,11 +21,18 @@ const KEEP_ALIVE_INTERVAL_MS = 1000;
  * need another confirmation.
  */
 const MARKER = ['SPUBLISH', CONFIRM_CHANNEL, ''];
+const SET_NAME = ['CLIENT', 'SETNAME', 'relay-confirm'];
+const WAITS: Readonly<Record<WaitCommand, readonly string[]>> = {
+  WAIT: ['WAIT'],
+  WAITAOF: ['WAITAOF', '0'],
+  FSYNC: ['WAITAOF', '1'],
+};
 const INFO = ['INFO', 'replication'];
 const INFO_WITH_FILE = [...INFO, 'persistence', 'cpu'];
 const STREAM_FIELDS =
   /^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms;
 const REPLICA_FIELDS = /^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm;
+const SIZE_FIELDS = /^aof_current_size:(\d+).*?^aof_buffer_length:(\d+)/ms;
 /** The fields of `fileVersionOf`, in the server's order. It matches only if the file is on and is not being rewritten. */
 const FILE_FIELDS = new RegExp(
   [
@@ -54,10 +61,9 @@ export class ServerLink implements RelayLink {
     path: string,
     private readonly access: RelayAccess,
   ) {
-    const setName = ['CLIENT', 'SETNAME', 'relay-confirm'];
-    this.connection = Connection.open(localEndpoint(path, access), { setup: [['CLIENT', 'NO-EVICT', 'ON'], setName] });
+    this.connection = Connection.open(localEndpoint(path, access), { setup: [['CLIENT', 'NO-EVICT', 'ON'], SET_NAME] });
     // The name is the keep-alive, because a busy server refuses the first attempt to set it.
-    const keepAlive = setInterval(() => void this.connection.send(setName), KEEP_ALIVE_INTERVAL_MS).unref();
+    const keepAlive = setInterval(() => void this.connection.send(SET_NAME), KEEP_ALIVE_INTERVAL_MS).unref();
     void this.connection.closed.then(() => clearInterval(keepAlive));
   }
 
@@ -85,10 +91,10 @@ export class ServerLink implements RelayLink {
   ): void {
     const { connection } = this;
     const limits = [String(replicas), String(RELAY_WAIT_MS)];
-    const waiting = connection.send([command, ...(command === 'WAITAOF' ? ['1'] : []), ...limits]);
+    const waiting = connection.send([...WAITS[command], ...limits]);
     // Sending the next step now saves a turn of the server's event loop. Its reply decides nothing.
     if (command === 'WAIT' && expectsFsync && this.hasWaitAof && !this.hasTools)
-      void connection.send(['WAITAOF', '1', ...limits]);
+      void connection.send([...WAITS.WAITAOF, ...limits]);
     void Promise.all([
       waiting,
       // This WAITAOF does not block, so it describes the same replicas as INFO.
@@ -106,6 +112,29 @@ export class ServerLink implements RelayLink {
     if ('kind' in view) return view;
     this.hasTools = view.replicas.some(({ port }) => port === 0);
     return { ...view, fsynced: { locally: local === 1, replicas: Number(replicas) } };
+  }
+}
+
+/** Makes the server ask its replicas for their offsets, which it does for a blocked `WAIT`. */
+export class AckRequester {
+  private connection?: Connection;
+  private isWaiting = false;
+
+  constructor(private readonly endpoint: () => Endpoint) {}
+
+  request(): void {
+    if (this.isWaiting) return;
+    if (!this.connection || this.connection.state === 'closed')
+      this.connection = Connection.open(this.endpoint(), { setup: [SET_NAME] });
+    this.isWaiting = true;
+    void this.connection.send(MARKER);
+    void this.connection.send(['WAIT', '1', String(RELAY_WAIT_MS)]).then(() => {
+      this.isWaiting = false;
+    });
+  }
+
+  close(): void {
+    this.connection?.close();
   }
 }
 
@@ -162,7 +191,7 @@ export function localEndpoint(path: string, access?: RelayAccess): Endpoint {
   return { host: path, port: 0, path, user, password, connectTimeoutMs: timeoutMs };
 }
 
-function peerEndpoint(peer: Address, { user, password, tlsDir, timeoutMs }: RelayAccess): Endpoint {
+export function peerEndpoint(peer: Address, { user, password, tlsDir, timeoutMs }: RelayAccess): Endpoint {
   const endpoint = { ...peer, user, password, connectTimeoutMs: timeoutMs };
   if (tlsDir === undefined) return endpoint;
   const read = (file: string) => readFileSync(join(tlsDir, file));
@@ -175,6 +204,7 @@ function viewOf(outcome: Outcome, { aliases }: RelayAccess): ReplicationView | F
   const info = String(outcome.reply);
   const [, role, links = '', replicationId, previousId = '', offset, secondOffset] = STREAM_FIELDS.exec(info) ?? [];
   if (!replicationId) return { kind: 'error', message: 'INFO has no replication section' };
+  const [, written, buffered] = SIZE_FIELDS.exec(info) ?? [];
   return {
     role: role === 'slave' ? 'replica' : 'master',
     replicationId,
@@ -182,6 +212,7 @@ function viewOf(outcome: Outcome, { aliases }: RelayAccess): ReplicationView | F
     // `second_repl_offset` is the first byte that does not belong to the previous stream.
     previous: { replicationId: previousId, offset: Number(secondOffset) - 1 },
     fileVersion: fileVersionOf(info),
+    fileBytes: written === undefined ? undefined : Number(written) + Number(buffered),
     linkUp: links.includes('master_link_status:up'),
     replicas: replicasOf(links, aliases),
   };

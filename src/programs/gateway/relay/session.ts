@@ -1,8 +1,8 @@
 import { connect } from 'node:net';
 import type { RelayPort, RelaySession } from '../drive/host.js';
 import type { Relay } from '../drive/relay.js';
-import { errorReplies, Outbox, UNHELD } from './outbox.js';
-import { countRequests, Router, type RouterServices, type RouterSession } from './router.js';
+import { type Entry, errorReplies, Outbox, UNDECIDED, UNHELD } from './outbox.js';
+import { countRequests, mayWrite, Router, type RouterServices, type RouterSession } from './router.js';
 import { type BufferBudget, copyOf, SMALL_READ_BYTES, type SocketOpener, Wire } from './wire.js';
 
 /** The interval of `Session.tick()`. It is half of the shortest `timeout` that a server can have. */
@@ -153,16 +153,21 @@ export class Session implements RelaySession, RouterSession {
     this.server.write(bytes, start, end);
   }
 
-  deliver = (bytes: Buffer, hasData: boolean, reads: number): void => {
+  deliver = (bytes: Buffer, hasData: boolean, reads: number, keys?: readonly string[]): void => {
     if (this.isClosed) return;
-    const ticket = hasData && this.isAdmitted ? this.services.relay.hold(this, this.release) : UNHELD;
-    this.outbox.add(bytes, ticket, reads);
+    const { relay } = this.services;
+    const entry: Entry = { bytes, ticket: UNHELD, reads };
+    if (hasData && this.isAdmitted) {
+      const isChecked = keys && relay.check(this, keys, (isSafe) => this.decide(entry, isSafe));
+      entry.ticket = isChecked ? UNDECIDED : relay.hold(this, this.release);
+    }
+    this.outbox.add(entry);
   };
 
   resume(): void {
     if (this.unread.length > 0 && !this.isSubmitted) {
       this.isSubmitted = true;
-      if (this.isAdmitted) this.services.relay.submit(this.forward);
+      if (this.isAdmitted) this.services.relay.submit(this.forward, this.mayWrite);
       else this.forward();
     }
     this.settle();
@@ -231,6 +236,16 @@ export class Session implements RelaySession, RouterSession {
     this.settle();
   };
 
+  private readonly mayWrite = (): boolean => mayWrite(this.unread);
+
+  private decide(entry: Entry, isSafe: boolean): void {
+    if (this.isClosed) return;
+    if (isSafe) {
+      entry.ticket = UNHELD;
+      this.release(UNHELD);
+    } else if (entry.ticket === UNDECIDED) entry.ticket = this.services.relay.hold(this, this.release);
+  }
+
   private readonly release = (ticket: number): void => {
     this.outbox.release(ticket);
     this.settle();
@@ -249,7 +264,7 @@ export class Session implements RelaySession, RouterSession {
     const buffered = outbox.bytes + client.queued;
     server.pause(client.isBlocked || (buffered > 0 && buffered + SMALL_READ_BYTES > this.services.budget.allowance));
     if (this.refusal !== undefined && !router.replies.awaitsReply) {
-      outbox.add(errorReplies(this.refusal, countRequests(unread)), UNHELD);
+      outbox.add({ bytes: errorReplies(this.refusal, countRequests(unread)), ticket: UNHELD, reads: 0 });
       this.close();
     } else if (this.repliesEnded) {
       if (outbox.isEmpty && !router.isWaiting) this.close();

@@ -1,3 +1,4 @@
+import { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import type { RelayAccess, RelayEvent } from '../../../contract/relay.js';
 import { ask } from '../../../redis/connection.js';
@@ -5,14 +6,20 @@ import type { Logger } from '../../runtime/log.js';
 import { counter, gauge, type MetricFamily } from '../../runtime/metrics.js';
 import type { RelayPort } from '../drive/host.js';
 import { Relay } from '../drive/relay.js';
+import { ServerKeyWatch } from './key-watch.js';
 import { type ListenerOptions, listen } from './listeners.js';
+import { MasterFile } from './master-file.js';
 import type { RelayPorts } from './published-ports.js';
 import { checkReadBuffer } from './read-buffer.js';
 import { RelayReport } from './report.js';
-import { askPeer, countReplicas, localEndpoint, ServerLink } from './server-link.js';
+import { AckRequester, askPeer, countReplicas, localEndpoint, peerEndpoint, ServerLink } from './server-link.js';
 import { SESSION_TICK_MS, Session, type SessionServices } from './session.js';
 import { SharedConnections } from './shared-connections.js';
 import { BufferBudget, type SocketOpener } from './wire.js';
+import { PeerWitness } from './witness.js';
+
+/** How long the server fsyncs by itself after a client has waited for that. */
+const WAITAOF_PAUSE_MS = 60_000;
 
 export interface RelaySettings extends ListenerOptions {
   /** The path of the server's Unix socket. */
@@ -20,6 +27,12 @@ export interface RelaySettings extends ListenerOptions {
   readonly ports: RelayPorts;
   /** The path of the file in which the agent writes the `RelayAccess`. */
   readonly accessFile: string;
+  /** The path of the file in which the agent names its term. */
+  readonly termFile: string;
+  /** The directory of the server's append-only files. */
+  readonly aofDir: string;
+  /** See `RelayHost.maxStaleMs`. @default 0 */
+  readonly maxStaleMs?: number;
   /** The bytes that the buffered requests and replies of all clients may use. */
   readonly bufferBytes: number;
   /** The `minDemand` of `SharedConnections`. */
@@ -31,6 +44,10 @@ export interface RunningRelay {
   drain(): Promise<void>;
   /** Returns the number of clients that the connection limit has refused. */
   refused(): number;
+  /** Whether the relay fsyncs the master's file, so that the server need not. */
+  fsyncs(): boolean;
+  /** Emits `change` when that may have changed. */
+  readonly fsyncEvents: EventEmitter;
   metrics(): MetricFamily[];
   close(): void;
 }
@@ -41,6 +58,16 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   await checkReadBuffer(settings.host ?? '127.0.0.1');
   const report = new RelayReport(log);
   const access = (): RelayAccess => JSON.parse(readFileSync(accessFile, 'utf8'));
+  const term = (): string | undefined => {
+    try {
+      return readFileSync(settings.termFile, 'utf8');
+    } catch {
+      return undefined;
+    }
+  };
+  const fsyncEvents = new EventEmitter();
+  const file = new MasterFile(settings.aofDir, () => fsyncEvents.emit('change'));
+  const acks = new AckRequester(() => localEndpoint(path, access()));
   const relay = new Relay({
     now: () => performance.now(),
     after: (ms, run) => setTimeout(run, ms).unref(),
@@ -48,6 +75,12 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     access,
     connect: () => new ServerLink(path, access()),
     askPeer: (peer, done) => void askPeer({ host: peer, port: ports.read }, access).then(done),
+    file,
+    requestAcks: () => acks.request(),
+    term,
+    watchKeys: (changed) => new ServerKeyWatch(localEndpoint(path, access()), changed),
+    connectWitness: (peer) => new PeerWitness(() => peerEndpoint({ host: peer, port: ports.read }, access())),
+    maxStaleMs: settings.maxStaleMs ?? 0,
     report,
   });
   const sessions = new Set<Session>();
@@ -61,6 +94,8 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     ports,
     shared,
     countReplicas: (args, signal) => countReplicas(path, access, args, signal),
+    needsServerFsync: () => file.pause(WAITAOF_PAUSE_MS),
+    term,
     loginOverdue: async (session) => {
       needsLogin ??= ask(localEndpoint(path), ['PING']).then(
         (outcome) => outcome.kind === 'denied' && outcome.message.startsWith('NOAUTH'),
@@ -92,6 +127,8 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   return {
     drain: () => new Promise((resolve) => relay.drain(resolve)),
     refused: () => report.refused,
+    fsyncs: () => file.replacesServerFsync,
+    fsyncEvents,
     metrics: () => [
       gauge('relay_connections', 'Open client connections.', sessions.size),
       gauge('relay_held_bytes', 'Bytes of buffered requests and replies.', budget.used),
@@ -107,6 +144,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
       clearInterval(ticks);
       for (const listener of listeners) listener.close();
       relay.close();
+      acks.close();
       for (const session of sessions) session.close();
     },
   };

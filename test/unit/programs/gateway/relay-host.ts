@@ -1,11 +1,14 @@
 import type { RelayAccess } from '../../../../src/contract/relay.js';
 import type {
+  FlushCallback,
+  KeyWatch,
   PeerReply,
   RelayHost,
   RelayLink,
   RelayPort,
   RelaySession,
   WaitResult,
+  Witness,
 } from '../../../../src/programs/gateway/drive/host.js';
 import { Relay } from '../../../../src/programs/gateway/drive/relay.js';
 import type { Failure } from '../../../../src/redis/outcome.js';
@@ -48,9 +51,23 @@ export class ScriptedHost implements RelayHost {
   /** The reported closures of at least one connection. */
   readonly closures: string[] = [];
   readonly report: RelayHost['report'] = {
+    readClean: () => {},
     confirmed: (seconds) => this.confirmationSeconds.push(seconds),
     closed: (reason, count, cause) => count > 0 && this.closures.push(`${count} ${reason}: ${cause}`),
   };
+  /** The relay's running fsyncs. Undefined while they fail at once, as if the file could not be read. */
+  flushes?: FlushCallback[];
+  readonly file: RelayHost['file'] = {
+    flush: (_, done) => (this.flushes ? this.flushes.push(done) : done(false, 0)),
+    reset: () => {},
+  };
+  ackRequests = 0;
+  ownTerm?: string = 'term';
+  maxStaleMs = 0;
+  /** Reports changed keys to the relay. */
+  changed: (keys?: readonly string[]) => void = () => {};
+  readonly syncs: ((isComplete: boolean) => void)[] = [];
+  readonly witnessRequests: ((term?: string) => void)[] = [];
   private readonly events: string[] = [];
   readonly timers: { readonly at: number; readonly run: () => void }[] = [];
   private time = 1_000_000;
@@ -80,6 +97,42 @@ export class ScriptedHost implements RelayHost {
 
   askPeer(_peer: string, done: (reply: PeerReply) => void): void {
     this.peerRequests.push(done);
+  }
+
+  requestAcks(): void {
+    this.ackRequests++;
+  }
+
+  term(): string | undefined {
+    return this.ownTerm;
+  }
+
+  watchKeys(changed: ScriptedHost['changed']): KeyWatch {
+    this.changed = changed;
+    return { sync: (done) => this.syncs.push(done), close: () => {} };
+  }
+
+  connectWitness(): Witness {
+    return { ask: (done) => this.witnessRequests.push(done), close: () => {} };
+  }
+
+  /** Passes the reply to a read of one key to the relay. */
+  read(name: string, key: string): this {
+    const done = (isSafe: boolean) => this.events.push(`${key} ${isSafe ? 'clean' : 'held'}`);
+    if (!this.relay.check(this.sessions.get(name) as RelaySession, [key], done)) done(false);
+    return this.advance();
+  }
+
+  /** Completes the outstanding syncs of the key watch. */
+  sync(isComplete = true): this {
+    for (const done of this.syncs.splice(0)) done(isComplete);
+    return this.advance();
+  }
+
+  /** Replies to the oldest requests to the witnesses. */
+  witness(...terms: (string | undefined)[]): this {
+    for (const term of terms) this.witnessRequests.shift()?.(term);
+    return this.advance();
   }
 
   /** Runs the timers of the next `ms` milliseconds. */
@@ -124,7 +177,10 @@ export class ScriptedHost implements RelayHost {
 
   /** Passes a request of this client to the relay. */
   submit(name: string): this {
-    this.relay.submit(() => this.events.push(`${name} forwarded`));
+    this.relay.submit(
+      () => this.events.push(`${name} forwarded`),
+      () => !name.startsWith('reader'),
+    );
     return this;
   }
 

@@ -59,17 +59,17 @@ it.each<[string, WaitResult['replicas'], WaitResult['fsynced'], string | undefin
   ['only a foreign server has it', [replica('foreign', 101)], fsynced(1), 'WAIT 2'],
   ["only an archiver at a peer's address has it", [replica('one', 101, 0)], fsynced(1), 'WAIT 2'],
   ['no peer has it on disk', [AHEAD], fsynced(0), 'WAITAOF 1'],
-  ['the master lacks it on disk', [AHEAD], fsynced(1, false), 'WAITAOF 1'],
+  ['the master lacks it on disk', [AHEAD], fsynced(1, false), 'FSYNC 0'],
   ['the fsync may be that of a foreign server', [AHEAD, replica('foreign', 101)], fsynced(1), 'WAITAOF 2'],
 ])('the next wait for a write if %s', (_, replicas, fsynced, expected) => {
-  expect(nextWait({ ...master(), replicas, fsynced }, new ScriptedHost().access(), 100, true)?.join(' ')).toBe(
+  expect(nextWait({ ...master(), replicas, fsynced }, new ScriptedHost().access(), 100, true, false)?.join(' ')).toBe(
     expected,
   );
 });
 
 it('five servers need a second peer', () => {
   const access = { peers: ['one', 'two', 'three', 'four'], required: 2, timeoutMs: 1000 };
-  expect(nextWait({ ...master(), replicas: [AHEAD] }, access, 100, false)).toEqual(['WAIT', 2]);
+  expect(nextWait({ ...master(), replicas: [AHEAD] }, access, 100, false, false)).toEqual(['WAIT', 2]);
 });
 
 describe('a confirmation', () => {

@@ -10,6 +10,7 @@ const SERVER_DEFAULTS: Readonly<Record<string, string>> = {
   appendonly: 'no',
   appendfsync: 'everysec',
   'no-appendfsync-on-rewrite': 'no',
+  'latency-tracking': 'yes',
   'maxmemory-policy': 'noeviction',
   'replica-read-only': 'yes',
   'replica-announced': 'yes',

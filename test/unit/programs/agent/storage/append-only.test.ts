@@ -8,12 +8,12 @@ import {
   formatManifest,
   isWritingFirstAof,
   listFiles,
-  MANIFEST,
   readManifest,
 } from '../../../../../src/programs/agent/storage/append-only.js';
 import { formatChecked } from '../../../../../src/programs/agent/storage/durable-files.js';
 import { CHECKSUMS_FILE, checkIncrements } from '../../../../../src/programs/agent/storage/increments.js';
 import { markCommands } from '../../../../../src/programs/agent/storage/marks.js';
+import { MANIFEST } from '../../../../../src/redis/aof-manifest.js';
 import { temporary } from '../../../../support/agent/engine.js';
 import { volumeWith } from '../../../../support/agent/faulty-disk.js';
 

@@ -8,12 +8,13 @@ import type { Position } from '../../../../../src/programs/agent/protocol/positi
 import type { Term } from '../../../../../src/programs/agent/protocol/state.js';
 import type { ObservedState, ServerInfo } from '../../../../../src/programs/agent/state/observed-state.js';
 import { runningInfo } from '../../../../../src/programs/agent/state/views.js';
-import { formatManifest, MANIFEST } from '../../../../../src/programs/agent/storage/append-only.js';
+import { formatManifest } from '../../../../../src/programs/agent/storage/append-only.js';
 import { DataGuard } from '../../../../../src/programs/agent/storage/data-guard.js';
 import { DiskUsageGauge, deleteCoveredCopies } from '../../../../../src/programs/agent/storage/disk-usage.js';
 import { disk } from '../../../../../src/programs/agent/storage/file-system.js';
 import { KEPT_COPY } from '../../../../../src/programs/agent/storage/kept-copies.js';
 import { FIRST_INCREMENT } from '../../../../../src/programs/agent/storage/volume.js';
+import { MANIFEST } from '../../../../../src/redis/aof-manifest.js';
 import { checkEveryFault, volumeWith } from '../../../../support/agent/faulty-disk.js';
 import { fileAt, recordOf, reportOf, streamAt, termOf } from '../../../../support/agent/protocol.js';
 import { Scene } from '../support/scene.js';

@@ -1,7 +1,8 @@
-import { formatManifest, MANIFEST } from '../../../../../src/programs/agent/storage/append-only.js';
+import { formatManifest } from '../../../../../src/programs/agent/storage/append-only.js';
 import { markCommands } from '../../../../../src/programs/agent/storage/marks.js';
 import { DataDirectory, FIRST_BASE, FIRST_INCREMENT } from '../../../../../src/programs/agent/storage/volume.js';
 import { emptyDump } from '../../../../../src/programs/replication/rdb/format.js';
+import { MANIFEST } from '../../../../../src/redis/aof-manifest.js';
 import type { Files } from '../../../../support/agent/faulty-disk.js';
 
 export const DUMP = Buffer.concat(emptyDump()).toString('latin1');

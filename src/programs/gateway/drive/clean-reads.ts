@@ -1,0 +1,187 @@
+import type { RelayAccess } from '../../../contract/relay.js';
+import { ChangedKeys } from './changed-keys.js';
+import { isStillInTerm } from './confirming-peers.js';
+import type { KeyWatch, RelayHost, Witness } from './host.js';
+
+const TICK_MS = 100;
+/** Reads whose check takes longer wait for a confirmation instead. */
+const MAX_CHECK_MS = 250;
+const RETRY_MS = 1000;
+/** Watching the keys slows down writes, so it ends after this time without a read. */
+const IDLE_MS = 10_000;
+/** More checks at a time would save little waiting, and each costs system calls in every pod. */
+const MAX_CHECKS = 2;
+
+/** @param isSafe whether the reply may be sent. If not, it needs a confirmation. */
+export type ReadCallback = (isSafe: boolean) => void;
+
+interface Read {
+  readonly keys: readonly string[];
+  readonly done: ReadCallback;
+}
+
+interface Check {
+  readonly reads: readonly Read[];
+  readonly since: number;
+}
+
+/** The connections and the evidence of one period of watching. A failure discards all of it. */
+interface Watch {
+  readonly term: string;
+  readonly required: number;
+  readonly keys: KeyWatch;
+  readonly witnesses: readonly Witness[];
+  readonly changed: ChangedKeys;
+  readonly checks: Set<Check>;
+  readonly unchecked: Read[];
+  /** When the last request was sent after which a majority was still in `term`. */
+  witnessedAt: number;
+  usedAt: number;
+}
+
+/**
+ * Releases the reply to a read without any fsync, if a check that began after the reply shows both of these:
+ *
+ * 1. The read's keys are clean: a majority has confirmed every change that the server has reported for them. The reply then
+ *    has no value that can be lost. The server reports all changes, including those by scripts, expiry and eviction.
+ * 2. A majority of the agents is still in the master's term. No other master can then have acknowledged a write.
+ *
+ * Only with `maxStaleMs` may the peers' replies be older than the read.
+ */
+export class CleanReads {
+  private watch?: Watch;
+  private retryAt = -Infinity;
+  private isScheduled = false;
+
+  /** @param nextTicket returns the ticket of the first batch whose marker has not been sent yet */
+  constructor(
+    private readonly host: RelayHost,
+    private readonly nextTicket: () => number,
+  ) {}
+
+  /** Checks a reply that has just arrived, and calls `done` later. Returns false instead if the check cannot succeed. */
+  check(keys: readonly string[], access: RelayAccess, done: ReadCallback): boolean {
+    const watch = this.watch ?? this.start(access);
+    if (!watch || watch.changed.includeAny(keys)) return false;
+    if (watch.unchecked.push({ keys, done }) === 1) this.schedule();
+    return true;
+  }
+
+  confirmed(ticket: number): void {
+    this.watch?.changed.confirm(ticket);
+  }
+
+  /** Fails all checks. */
+  stop(): void {
+    const { watch } = this;
+    if (!watch) return;
+    this.watch = undefined;
+    for (const connection of [watch.keys, ...watch.witnesses]) connection.close();
+    for (const { done } of [...[...watch.checks].flatMap(({ reads }) => reads), ...watch.unchecked]) done(false);
+  }
+
+  private start({ peers, required }: RelayAccess): Watch | undefined {
+    const { host } = this;
+    const now = host.now();
+    if (now < this.retryAt) return undefined;
+    this.retryAt = now + RETRY_MS;
+    // All keys start as changed, so a read is safe only after a marker that was sent from now on. That marker's
+    // confirmation also proves that the server is the master of this term.
+    const term = host.term();
+    if (term === undefined) return undefined;
+    const changed = new ChangedKeys();
+    this.watch = {
+      term,
+      required,
+      keys: host.watchKeys((keys) => changed.add(keys, this.nextTicket())),
+      witnesses: peers.map((peer) => host.connectWitness(peer)),
+      changed,
+      checks: new Set(),
+      unchecked: [],
+      witnessedAt: -Infinity,
+      usedAt: now,
+    };
+    this.tick(this.watch);
+    return this.watch;
+  }
+
+  private schedule(): void {
+    if (this.isScheduled) return;
+    this.isScheduled = true;
+    this.host.defer(() => {
+      this.isScheduled = false;
+      const { watch } = this;
+      if (watch && watch.unchecked.length > 0 && watch.checks.size < MAX_CHECKS) this.run(watch);
+    });
+  }
+
+  private run(watch: Watch): void {
+    const { host } = this;
+    const check = { reads: watch.unchecked.splice(0), since: host.now() };
+    const isRecent = () => host.now() - watch.witnessedAt < host.maxStaleMs;
+    const isOwnTerm = () => host.term() === watch.term;
+    let asksPeers = !isRecent();
+    let missing = asksPeers ? 2 : 1;
+    const step = (isProven: boolean) => {
+      if (this.watch !== watch) return;
+      if (!isProven) this.fail();
+      else if (--missing > 0) return;
+      else if (!asksPeers && !isRecent()) {
+        [asksPeers, missing] = [true, 1];
+        this.askPeers(watch, step);
+      } else this.finish(watch, check);
+    };
+    watch.usedAt = check.since;
+    watch.checks.add(check);
+    watch.keys.sync((isComplete) => step(isComplete && isOwnTerm()));
+    if (asksPeers) this.askPeers(watch, step);
+  }
+
+  /** Calls `done` once. */
+  private askPeers(watch: Watch, done: (isProven: boolean) => void): void {
+    const { witnesses, term, required } = watch;
+    const sentAt = this.host.now();
+    const terms: (string | undefined)[] = [];
+    let isProven = false;
+    for (const witness of witnesses) {
+      witness.ask((reported) => {
+        if (isProven) return;
+        terms.push(reported);
+        isProven = isStillInTerm(terms, term, required);
+        if (isProven) watch.witnessedAt = Math.max(watch.witnessedAt, sentAt);
+        if (isProven || terms.length === witnesses.length) done(isProven);
+      });
+    }
+  }
+
+  private finish(watch: Watch, check: Check): void {
+    let released = 0;
+    watch.checks.delete(check);
+    for (const { keys, done } of check.reads) {
+      const isClean = !watch.changed.includeAny(keys);
+      if (isClean) released++;
+      done(isClean);
+    }
+    this.host.report.readClean(released);
+    if (watch.unchecked.length > 0) this.schedule();
+  }
+
+  private fail(): void {
+    this.retryAt = this.host.now() + RETRY_MS;
+    this.stop();
+  }
+
+  private tick(watch: Watch): void {
+    const { host } = this;
+    host.after(Math.min(TICK_MS, host.maxStaleMs / 2 || TICK_MS), () => {
+      if (this.watch !== watch) return;
+      const [oldest] = watch.checks;
+      if (oldest && host.now() - oldest.since >= MAX_CHECK_MS) this.fail();
+      else if (host.now() - watch.usedAt >= IDLE_MS) this.stop();
+      else {
+        if (host.maxStaleMs > 0) this.askPeers(watch, () => {});
+        this.tick(watch);
+      }
+    });
+  }
+}
