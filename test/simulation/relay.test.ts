@@ -1,8 +1,10 @@
 // The relay's real logic with simulated servers. There are no agents, so no fence hides a mistake of the relay.
 
-import { expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { readRequest } from '../../simulator/model/clients.js';
 import type { RelayedRequest, SimulatedRelay } from '../../simulator/model/relay.js';
+import { SimulatedRelayFile } from '../../simulator/model/relay-file.js';
+import { SimulatedKeyWatch, SimulatedWitness } from '../../simulator/model/relay-reads.js';
 import type { SimulatedServer } from '../../simulator/model/server.js';
 import { handleWrite } from '../../simulator/model/server-commands.js';
 import { drawSetting } from '../../simulator/model/setting.js';
@@ -11,7 +13,9 @@ import { World } from '../../simulator/model/world.js';
 
 const SEEDS = Array.from({ length: 30 }, (_, index) => index + 1);
 
-function topology(seed: number) {
+afterEach(() => void vi.restoreAllMocks());
+
+function topology(seed: number, maxStaleMs = 0) {
   const setting = drawSetting(seed, { profile: 'durable', servers: 3, severity: 'few' });
   const latency = { typical: 1, late: 5, lateShare: 0.1 };
   const world = new World({ ...setting, latency, fsyncMs: 1, copyMs: 10, loadMs: 10, rewriteMs: 10 });
@@ -21,7 +25,7 @@ function topology(seed: number) {
   const relayOf = (server: SimulatedServer) => world.relays[server.ordinal] as SimulatedRelay;
   for (const server of world.servers) {
     server.start(new SimulatedVolume(), { priority: 0, master: server === old ? undefined : old });
-    relayOf(server).start();
+    Object.assign(relayOf(server), { term: 'first', maxStaleMs }).start();
   }
   run(2000);
 
@@ -48,7 +52,7 @@ function topology(seed: number) {
       );
     };
     const keepWriting = (): void => write(keepWriting);
-    return { write, keepWriting, read: () => send(readRequest(server, () => {})) };
+    return { write, keepWriting, read: (key?: string, done = () => {}) => send(readRequest(server, done, key)) };
   };
   const load = () => {
     for (const client of Array.from({ length: 8 }, () => connect(old))) client.keepWriting();
@@ -60,6 +64,7 @@ function topology(seed: number) {
   };
   const promote = () => {
     const [heir, other] = replicas.sort((one, another) => another.offset - one.offset);
+    for (const replica of replicas) relayOf(replica).term = 'second';
     heir.follow(undefined);
     other.follow(heir);
     return heir;
@@ -143,4 +148,100 @@ it('has replied to every executed write once it has drained', () => {
     run(500);
     expect([old.isPaused, ledger.acknowledged], `seed ${seed}`).toEqual([true, old.count]);
   }
+});
+
+describe("a power cut of the master's node", () => {
+  /** Returns the number of acknowledged writes that the master's disk lacks, and of seeds with a replica ahead of that disk. */
+  function cutPower() {
+    const found = { lost: 0, replicasAhead: 0 };
+    for (const seed of SEEDS) {
+      const { ledger, old, replicas, load } = topology(seed);
+      old.disk.slowness = 8;
+      load();
+      const onDisk = old.volume.aof?.synced ?? expect.unreachable();
+      found.lost += ledger.missing(onDisk).acknowledged.length;
+      if (replicas.some(({ count }) => count > onDisk.count)) found.replicasAhead++;
+    }
+    return found;
+  }
+
+  it('can leave a replica ahead, but only by unacknowledged writes', () => {
+    const { lost, replicasAhead } = cutPower();
+    expect(lost).toBe(0);
+    expect(replicasAhead).toBeGreaterThan(0);
+  });
+
+  it('loses writes if the relay does not wait for its fsync', () => {
+    const { flush } = SimulatedRelayFile.prototype;
+    vi.spyOn(SimulatedRelayFile.prototype, 'flush').mockImplementation(function (
+      this: SimulatedRelayFile,
+      bytes,
+      done,
+    ) {
+      flush.call(this, bytes, () => {});
+      done(true, 0);
+    });
+    expect(cutPower().lost).toBeGreaterThan(0);
+  });
+});
+
+describe('a clean read', () => {
+  /** Returns a topology whose relay has begun to release the reads of `reader` without a confirmation. */
+  function reading(maxStaleMs = 0) {
+    const world = topology(1, maxStaleMs);
+    const reader = world.connect(world.old);
+    const writer = world.connect(world.old);
+    while (world.relay.cleanReads < 3) {
+      reader.read('0');
+      world.run(30);
+    }
+    return { ...world, reader, writer };
+  }
+
+  /** Reads the key of a write that no replica gets. Returns the reads that were answered, and the violations. */
+  function readLostWrite() {
+    const { ledger, cut, run, connect, promote, staleReads, reader, writer } = reading(100);
+    const before = ledger.reads;
+    cut();
+    writer.write();
+    for (const key of ['0', '1']) reader.read(key);
+    run(50);
+    const answered = ledger.reads - before;
+    connect(promote()).read();
+    run(100);
+    return { answered, violations: staleReads().length };
+  }
+
+  /** Reads from the old master, `ms` after a write to the new one. */
+  function readFromDeposed(maxStaleMs: number, ms: number) {
+    const { connect, run, promote, staleReads, reader } = reading(maxStaleMs);
+    connect(promote()).write();
+    run(ms);
+    reader.read('0');
+    run(1000);
+    return staleReads().length;
+  }
+
+  it('is answered beside an unconfirmed write of another key, and never returns that write', () => {
+    expect(readLostWrite()).toEqual({ answered: 1, violations: 0 });
+  });
+
+  it("returns a value that is then lost if the relay does not wait for the server's report", () => {
+    const { sync } = SimulatedKeyWatch.prototype;
+    vi.spyOn(SimulatedKeyWatch.prototype, 'sync').mockImplementation(function (this: SimulatedKeyWatch, done) {
+      sync.call(this, () => {});
+      done(true);
+    });
+    expect(readLostWrite()).toEqual({ answered: 2, violations: 1 });
+  });
+
+  it('is never stale, unless the witnesses ignore their term', () => {
+    expect(readFromDeposed(0, 100)).toBe(0);
+    vi.spyOn(SimulatedWitness.prototype, 'ask').mockImplementation((done) => done('first'));
+    expect(readFromDeposed(0, 100)).toBe(1);
+  });
+
+  it('is stale only within maxReadStaleness', () => {
+    expect([100, 900].map((ms) => readFromDeposed(1000, ms))).toEqual([1, 0]);
+  });
 });

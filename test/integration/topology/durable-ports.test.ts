@@ -100,11 +100,12 @@ it('changes from async to durable and back, each in one rolling update', {
       routes.get(pod)?.();
       if (profile === Profile.ASYNC) routes.set(pod, await routeMemberPorts(rehearsal, pod));
       await rehearsal.replacePod(pod);
-      await rehearsal.healthy();
       // With `everysec`, a replica would delay each reply of a durable master by a second or more.
       const fsync = pod === rehearsal.servers[0] && profile === Profile.ASYNC ? 'everysec' : 'always';
+      const master = await rehearsal.healthy();
+      const replicas = rehearsal.servers.filter((one) => one !== master);
       const policies = () =>
-        Promise.all(rehearsal.servers.map((one) => rehearsal.view.redis(one, 'CONFIG', 'GET', 'appendfsync')));
+        Promise.all(replicas.map((one) => rehearsal.view.redis(one, 'CONFIG', 'GET', 'appendfsync')));
       await rehearsal.until(
         async () => (await policies()).every((one) => `${one}`.endsWith(fsync)),
         `not all use ${fsync}`,

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { Size } from 'cdk8s';
+import { Duration, Size } from 'cdk8s';
 import { Redis } from 'ioredis';
 import { expect, it, onTestFinished } from 'vitest';
 import { signalAll } from '../../../src/cli/rehearse/processes.js';
@@ -23,6 +23,31 @@ import { healthyRehearsal } from './support/rehearsed.js';
 import { SHOP, startWithUsers } from './support/users.js';
 
 const DURABLE = { profile: Profile.DURABLE };
+
+it('leaves the fsyncs to the relay only on the master, and reads clean keys without a confirmation', async () => {
+  const { rehearsal, master } = await healthyRehearsal({ ...DURABLE, maxReadStaleness: Duration.millis(100) });
+  const { view, endpoints, servers } = rehearsal;
+  const expectFastPaths = async (pod: string) => {
+    const client = Connection.open({ host: endpoints.addressOf(pod), port: REDIS_PORT, password: endpoints.password });
+    onTestFinished(() => client.close());
+    expect(await client.send(['SET', 'key', pod])).toMatchObject({ reply: 'OK' });
+    const policies = () => Promise.all(servers.map((one) => view.redis(one, 'CONFIG', 'GET', 'appendfsync')));
+    await expect
+      .poll(async () => (await policies()).map(String), { timeout: 20_000 })
+      .toEqual(servers.map((one) => `appendfsync,${one === pod ? 'no' : 'always'}`));
+    const metricsAfterRead = async () => {
+      expect(await client.send(['GET', 'key'])).toMatchObject({ reply: pod });
+      return (await fetch(`http://${endpoints.addressOf(pod)}:${GATEWAY_PORT}/metrics`)).text();
+    };
+    await expect.poll(metricsAfterRead, { timeout: 20_000 }).toMatch(/^\w+_relay_clean_reads_total [1-9]/m);
+    await client.send(['SET', 'key', 'next']);
+    expect(await client.send(['WAITAOF', '1', '0', '0'])).toMatchObject({ reply: [1, expect.any(Number)] });
+  };
+  await expectFastPaths(master);
+  await view.sentinel(master, 'SENTINEL', 'FAILOVER', 'mymaster');
+  await expect.poll(() => rehearsal.healthy(), { timeout: 30_000 }).not.toBe(master);
+  await expectFastPaths(await rehearsal.healthy());
+});
 
 it('passes its verification beside another one, and reports every executed write as done in a switchover', async () => {
   const { rehearsal, master } = await healthyRehearsal(DURABLE);

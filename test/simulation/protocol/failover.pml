@@ -12,6 +12,8 @@
  *   BALLOTS          the number of elections, 1 or 2
  *   RIVALS           1 if both ballots have the same epoch
  *   SERVING_EPOCHS   the last epoch that has clients and replicas, 1 or 2. A later epoch ends with its promotion
+ *   RELAY_FSYNC      1 if a master may replicate a write before its relay has fsynced that write
+ *   CLEAN_READS      1 if a read may also be released by the agents' terms
  *   WRITES, READS, MARKS, CRASHES, CUT_SYNCS, LOST_VOLUMES, SHORTENED_FILES, PLANNED_STOPS
  *                    how often each of these may happen
  *
@@ -64,6 +66,7 @@ typedef Pod {
   /* The append-only file. */
   bool hasFile, isShortened;
   byte file, fileMark;
+  byte unflushed;       /* The entries of `file` that a power cut removes. */
 
   /* The snapshot of a planned stop, and its replication ID. The ID is 0 if there is no usable snapshot. */
   byte snapshot, snapshotId;
@@ -103,7 +106,7 @@ Term terms[4];          /* By epoch. */
 byte confirmers[6];     /* By entry. A confirmation is never withdrawn, because it may still be on its way. */
 
 /* The read whose reply the relay is holding. */
-byte readEpoch, readResult, readConfirmers, acknowledgedBeforeRead;
+byte readEpoch, readResult, readConfirmers, readWitnesses, acknowledgedBeforeRead;
 
 byte writes, reads, marks, crashes, cutSyncs, lostVolumes, shortenedFiles, plannedStops;
 bool hasStarted;
@@ -201,14 +204,16 @@ inline findPosition() {
                    (my.loadedId == source.joinedId && isPrefix(my.memory, terms[source.term].startOffset))))
 #define canAppend(entry) (my.role == leader && my.memory < bitOf(entry))
 
-/* Rule 6. A write counts as acknowledged as soon as a majority has confirmed it, which is the worst case. */
+#define hasMaster(servers, epoch) (((servers) & bitOf(terms[epoch].master)) || WITHOUT_MASTER_FSYNC)
+
+/* Rule 6. A write counts as acknowledged as soon as a majority with the master has confirmed it, which is the worst case. */
 inline confirm(epoch) {
   for (i : firstEntry(epoch) .. lastEntry(epoch)) {
     if
-    :: i != markEntry(epoch) && (my.memory & bitOf(i)) && (my.isOnDisk || WITHOUT_FSYNC) ->
+    :: i != markEntry(epoch) && (my.memory & bitOf(i)) && (my.isOnDisk || WITHOUT_FSYNC) && !(my.unflushed & bitOf(i)) ->
       confirmers[i] = confirmers[i] | bitOf(me);
       if
-      :: isMajority(confirmers[i], terms[epoch].size) ->
+      :: isMajority(confirmers[i], terms[epoch].size) && hasMaster(confirmers[i], epoch) ->
         confirmers[i] = ALL_SERVERS;
         terms[epoch].acknowledged = terms[epoch].acknowledged | upTo(my.memory, i)
       :: else
@@ -225,13 +230,14 @@ inline discardSnapshot() {
   my.snapshotId = (WITHOUT_DISCARDED_SNAPSHOT -> my.snapshotId : 0)
 }
 
-/* Adds an entry to the server's data. With `appendfsync always`, the entry is on disk before any other server sees it. */
+/* Adds an entry to the server's data. Except for a master's write, the entry is on disk before any other server sees it. */
 inline append(entryBit, epoch) {
   received = entryBit;
   my.memory = my.memory | received;
   if
   :: my.isOnDisk ->
     my.file = my.memory; discardSnapshot();
+    my.unflushed = (RELAY_FSYNC && my.role == leader && received != bitOf(markEntry(epoch)) -> my.unflushed | received : 0);
     my.fileMark = (received == bitOf(markEntry(1)) -> 1 : (received == bitOf(markEntry(2)) -> 2 : my.fileMark))
   :: else
   fi;
@@ -250,11 +256,37 @@ inline forgetJoin() {
 /* The rewritten file has no mark. */
 inline rewriteFile() {
   my.isOnDisk = true; my.hasFile = true; my.isShortened = false; my.file = my.memory; my.fileMark = 0;
-  discardSnapshot()
+  my.unflushed = 0; discardSnapshot()
 }
+
+inline releaseRead() {
+  checkNoStaleRead();
+  terms[readEpoch].acknowledged = terms[readEpoch].acknowledged | readResult;
+  checkNoLostWrite();
+  readEpoch = 0; readResult = 0; readConfirmers = 0; readWitnesses = 0; acknowledgedBeforeRead = 0
+}
+
+/* Rule 11. All data is one key here, which is clean once the relay has confirmed all of it in this epoch. */
+#define isClean (includes(terms[readEpoch].acknowledged, readResult) || WITHOUT_CLEAN_KEYS)
+#define isWitnessed (isMajority(readWitnesses, terms[readEpoch].size) || WITHOUT_WITNESSES)
 
 active [SERVERS] proctype Master() {
   do
+  :: d_step { my.unflushed && my.isOnDisk ->
+      printf("the file of server %d is fsynced\n", me);
+      my.unflushed = my.unflushed - lowestBit(my.unflushed);
+      if
+      :: my.termMaster == me && my.role == leader -> confirm(my.term)
+      :: else
+      fi
+    }
+  :: d_step { readEpoch == my.term && my.role == leader && !(my.unflushed & readResult) ->
+      readConfirmers = readConfirmers | bitOf(me)
+    }
+  :: d_step { CLEAN_READS && readEpoch == my.term && my.termMaster != NONE && (my.promised == my.term || WITHOUT_LEFT_TERM) ->
+      readWitnesses = readWitnesses | bitOf(me)
+    }
+  :: d_step { CLEAN_READS && terms[readEpoch].master == me && isClean && isWitnessed -> releaseRead() }
   :: d_step { writes < WRITES && canAppend(firstEntry(my.term)) -> writes++; append(bitOf(firstEntry(my.term)), my.term) }
   :: d_step { marks < MARKS && canAppend(markEntry(my.term)) -> marks++; append(bitOf(markEntry(my.term)), my.term) }
   :: d_step { writes < WRITES && canAppend(lastEntry(my.term)) && !canAppend(firstEntry(my.term)) ->
@@ -262,15 +294,13 @@ active [SERVERS] proctype Master() {
     }
   :: d_step { reads < READS && !readEpoch && my.role == leader ->
       printf("server %d executes a read\n", me);
-      reads++; readEpoch = my.term; readResult = my.memory; readConfirmers = bitOf(me);
+      reads++; readEpoch = my.term; readResult = my.memory; readConfirmers = (my.unflushed -> 0 : bitOf(me));
       acknowledgedBeforeRead = terms[1].acknowledged | terms[2].acknowledged
     }
   /* Rule 6. The relay releases the reply. The writes that the client has now seen must not be lost either. */
-  :: d_step { terms[readEpoch].master == me && (isMajority(readConfirmers, terms[readEpoch].size) || WITHOUT_READ_CONFIRMATION) ->
-      checkNoStaleRead();
-      terms[readEpoch].acknowledged = terms[readEpoch].acknowledged | readResult;
-      checkNoLostWrite();
-      readEpoch = 0; readResult = 0; readConfirmers = 0; acknowledgedBeforeRead = 0
+  :: d_step { terms[readEpoch].master == me && hasMaster(readConfirmers, readEpoch) &&
+        (isMajority(readConfirmers, terms[readEpoch].size) || WITHOUT_READ_CONFIRMATION) ->
+      releaseRead()
     }
   od
 }
@@ -502,7 +532,9 @@ active [SERVERS * SERVERS] proctype Recovery() {
 
 /* ---- Faults ---- */
 
+/* The agent fsyncs the file before a start. */
 inline restartServer() {
+  my.unflushed = 0;
   my.role = sealed; my.memory = my.file; my.replicationId = 0; my.login = 0;
   my.isOnDisk = true; my.hasDiscardedData = false; my.isUnloaded = false; my.loadedId = 0;
   my.hasJoined = false; my.joinedId = 0; copy(my.joinedAt, nowhere)
@@ -534,6 +566,10 @@ active [SERVERS] proctype Faults() {
       printf("server %d crashes or loses power\n", me);
       crashes++; restartServer();
       my.promised = (WITHOUT_STORED_PROMISE -> my.term : my.promised)
+    }
+  :: d_step { crashes < CRASHES && my.unflushed ->
+      printf("server %d loses power, and the entries %d\n", me, my.unflushed);
+      crashes++; my.file = my.file - my.unflushed; restartServer()
     }
   :: d_step { cutSyncs < CUT_SYNCS && canLogIn ->
       printf("server %d empties its memory for a full sync, which then fails\n", me);

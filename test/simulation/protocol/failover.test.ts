@@ -17,6 +17,8 @@ const TWO_ELECTIONS = {
   BALLOTS: 2,
   RIVALS: 0,
   SERVING_EPOCHS: 2,
+  RELAY_FSYNC: 0,
+  CLEAN_READS: 0,
   WRITES: 1,
   READS: 0,
   MARKS: 0,
@@ -41,6 +43,16 @@ const CONFIGURATIONS = {
   'rival coordinators and a lost volume': { ...ONE_ELECTION, BALLOTS: 2, RIVALS: 1, LOST_VOLUMES: 1 },
   'a read and a crash': { ...ONE_ELECTION, SERVING_EPOCHS: 2, READS: 1, CRASHES: 1 },
   'a read, a mark and two crashes': { ...ONE_ELECTION, READS: 1, MARKS: 1, CRASHES: 2 },
+  'unflushed writes and two power cuts': { ...ONE_ELECTION, RELAY_FSYNC: 1, WRITES: 2, MARKS: 1, CRASHES: 2 },
+  'an unflushed write, two elections and a power cut': { ...TWO_ELECTIONS, RELAY_FSYNC: 1, CRASHES: 1 },
+  'a clean read and a power cut': {
+    ...ONE_ELECTION,
+    SERVING_EPOCHS: 2,
+    RELAY_FSYNC: 1,
+    CLEAN_READS: 1,
+    READS: 1,
+    CRASHES: 1,
+  },
   'scaling from three to five servers': { ...ONE_ELECTION, SERVERS: 5, NEW_SIZE: 5 },
   'scaling from five to three servers': { ...ONE_ELECTION, SERVERS: 5, SIZE: 5 },
   // One and three are the smallest sizes with disjoint majorities. They keep a second election affordable.
@@ -62,6 +74,7 @@ const VARIANTS: [number, string, keyof typeof CONFIGURATIONS][] = [
   [6, 'WITHOUT_FSYNC', 'three crashes and an interrupted full sync'],
   [6, 'WITHOUT_READ_CONFIRMATION', 'a read and a crash'],
   [6, 'WITHOUT_UNCHANGED_FILE', 'a read, a mark and two crashes'],
+  [6, 'WITHOUT_MASTER_FSYNC', 'unflushed writes and two power cuts'],
   [7, 'WITHOUT_RECOVERY', 'two elections and a lost volume'],
   [7, 'WITHOUT_ALL_REPORTS', 'rival coordinators and a lost volume'],
   [7, 'WITHOUT_COORDINATOR_PROMISE', 'rival coordinators and a lost volume'],
@@ -70,6 +83,9 @@ const VARIANTS: [number, string, keyof typeof CONFIGURATIONS][] = [
   [9, 'WITHOUT_ALL_FILES', 'a shortened file and two crashes'],
   [9, 'WITHOUT_LONGEST_FILE', 'a shortened file and two crashes'],
   [10, 'WITHOUT_DISCARDED_SNAPSHOT', 'a planned stop and a crash'],
+  [11, 'WITHOUT_CLEAN_KEYS', 'a clean read and a power cut'],
+  [11, 'WITHOUT_WITNESSES', 'a clean read and a power cut'],
+  [11, 'WITHOUT_LEFT_TERM', 'a clean read and a power cut'],
 ];
 
 describe.skipIf(!hasSpin)('the model of the failover protocol (needs spin and gcc)', { timeout: TIMEOUT_MS }, () => {

@@ -1,40 +1,42 @@
 import type { RelayHost } from './host.js';
 
 /**
- * Groups pay off only if an fsync takes this long. A delayed request waits for two more round trips, which take up to 3 ms
- * between zones. A busy CPU also causes shorter waits.
+ * Groups pay off only if an fsync takes this long. A delayed request waits for another round trip, and timers are no more
+ * precise. A busy CPU also causes shorter waits.
  */
-const MIN_FSYNC_MS = 3;
+const MIN_FSYNC_MS = 2;
 /**
- * The estimated fsync time is the longest wait that `SLOW_MARKERS` of the last `RECENT_MARKERS` markers have reached. A slow
- * disk delays about every second marker. A busy CPU delays only a few, and groups would lower its throughput by a fifth.
+ * The estimated fsync time is the longest that `SLOW_MARKERS` of the last `RECENT_MARKERS` markers have reached. A busy CPU
+ * delays only a few, and groups would lower its throughput by a fifth.
  */
-const SLOW_MARKERS = 4;
+const SLOW_MARKERS = 8;
 const RECENT_MARKERS = 16;
-/** How long a new group accepts requests in any case, in fsyncs. Clients that just got a reply can then join it. */
-const JOIN_FSYNCS = 0.75;
-/** The longest delay of a request, in fsyncs. If a group takes longer, the master's disk is not the cause. */
+/** How long the next group waits for the clients that have just got a reply, in fsyncs. */
+const GATHER_FSYNCS = 0.4;
+/** The longest delay of a request, in fsyncs. If a group takes longer, the disks are not the cause. */
 const MAX_DELAY_FSYNCS = 5;
 /** The longest delay of a request with any disk. `SCRIPT KILL` must reach a server that cannot confirm. */
 const MAX_DELAY_MS = 250;
 
 /**
- * Delays new requests until the held replies have been confirmed, and then forwards them together.
+ * Delays new writes until the held replies have been confirmed, and then forwards them together.
  *
- * A server handles no command during an fsync. If writes keep arriving, each step of a confirmation therefore waits for
- * the fsync of later writes. This class affects only speed: it never decides whether a reply is released.
+ * A replica handles nothing during an fsync. If writes keep arriving, each step of a confirmation therefore waits for the
+ * fsync of later writes. This class affects only speed: it never decides whether a reply is released.
  */
 export class GroupCommit {
   private readonly markerWaits: number[] = [];
   /** 0 if the disk is fast. */
   private fsyncMs = 0;
-  private startedAt = -Infinity;
-  private hasReplies = false;
+  /** Whether requests are forwarded at once. */
+  isOpen = true;
   private delayed: (() => void)[] = [];
+  /** The number of delayed requests at which the next group starts. */
+  private awaited = Infinity;
 
-  constructor(private readonly host: Pick<RelayHost, 'now' | 'after'>) {}
+  constructor(private readonly host: Pick<RelayHost, 'after'>) {}
 
-  /** Records how long a marker waited behind the master's writes, in milliseconds. */
+  /** Records how long the fsync for a marker has taken, in milliseconds. */
   observeMarker(waitedMs: number): void {
     const { markerWaits } = this;
     if (markerWaits.push(Math.min(waitedMs, MAX_DELAY_MS)) > RECENT_MARKERS) markerWaits.shift();
@@ -42,17 +44,25 @@ export class GroupCommit {
     this.fsyncMs = longWaits[SLOW_MARKERS - 1] ?? 0;
   }
 
-  replyHeld(): void {
-    this.hasReplies = true;
+  /** Called if the held replies include a write. */
+  close(): void {
+    this.isOpen = this.fsyncMs === 0 && this.delayed.length === 0;
   }
 
   /** Calls `forward` now, or when the next group starts. */
   submit(forward: () => void, mayWrite: () => boolean): void {
     const { delayed } = this;
-    if ((delayed.length === 0 && this.isOpen) || !mayWrite()) forward();
-    else if (delayed.push(forward) === 1) {
-      const limitMs = Math.min(Math.ceil(MAX_DELAY_FSYNCS * this.fsyncMs), MAX_DELAY_MS);
-      this.host.after(limitMs, () => this.delayed === delayed && this.startGroup());
+    if (this.isOpen || !mayWrite()) forward();
+    else if (delayed.push(forward) >= this.awaited) this.startGroup();
+    else if (delayed.length === 1) this.startWithin(Math.min(MAX_DELAY_FSYNCS * this.fsyncMs, MAX_DELAY_MS));
+  }
+
+  /** Starts the next group once this many clients, which are getting their replies, have had time to write again. */
+  released(clients: number): void {
+    if (clients === 0 || this.fsyncMs === 0) this.startGroup();
+    else {
+      this.awaited = (this.awaited === Infinity ? this.delayed.length : this.awaited) + clients;
+      this.startWithin(GATHER_FSYNCS * this.fsyncMs);
     }
   }
 
@@ -60,14 +70,13 @@ export class GroupCommit {
   startGroup(): void {
     const { delayed } = this;
     this.delayed = [];
-    this.hasReplies = false;
-    this.startedAt = this.host.now();
+    this.isOpen = true;
+    this.awaited = Infinity;
     for (const forward of delayed) forward();
   }
 
-  private get isOpen(): boolean {
-    const { fsyncMs } = this;
-    if (!this.hasReplies || fsyncMs === 0) return true;
-    return this.host.now() < this.startedAt + JOIN_FSYNCS * fsyncMs;
+  private startWithin(ms: number): void {
+    const { delayed } = this;
+    this.host.after(Math.round(ms), () => this.delayed === delayed && this.startGroup());
   }
 }

@@ -7,6 +7,13 @@ import type { Failure } from '../../../redis/outcome.js';
 /** The timeout of one `WAIT` or `WAITAOF`. After each timeout, the replicas are counted again. */
 export const RELAY_WAIT_MS = 50;
 
+/** The size of a server's append-only files once they have all of its writes so far. */
+export interface FileSize {
+  readonly bytes: number;
+  /** A server does not count the base file that it has created at its first start. */
+  readonly includesBase: boolean;
+}
+
 /** A server's `INFO`. */
 export interface ReplicationView {
   readonly role: 'master' | 'replica';
@@ -16,8 +23,8 @@ export interface ReplicationView {
   readonly previous?: { readonly replicationId: string; readonly offset: number };
   /** A value that changes with every write to the append-only file. Undefined if it is unknown, as during a rewrite. */
   readonly fileVersion?: string;
-  /** The size of the append-only files once they have all writes so far. Undefined if it is unknown, or the file is off. */
-  readonly fileBytes?: number;
+  /** Undefined if it is unknown, or the file is off. */
+  readonly fileSize?: FileSize;
   readonly linkUp: boolean;
   readonly replicas: readonly Omit<ListedReplica, 'lagMs'>[];
 }
@@ -34,7 +41,7 @@ export type WaitCommand = 'WAIT' | 'WAITAOF' | 'FSYNC';
 /** A pipelined connection to the pod's server. It never reconnects. Callbacks run later, in the order of the calls. */
 export interface RelayLink {
   readonly isClosed: boolean;
-  /** @param withFile whether to read `fileVersion` and `fileBytes` too */
+  /** @param withFile whether to read `fileVersion` and `fileSize` too */
   info(done: (view: ReplicationView | Failure) => void, withFile: boolean): void;
   /** Adds a command that changes no data to the replication stream. A write pause blocks it. */
   publish(done: (failure?: Failure) => void): void;
@@ -56,8 +63,8 @@ export type FlushCallback = (isOnDisk: boolean, ms: number) => void;
 
 /** The append-only file of the pod's server. */
 export interface RelayFile {
-  /** Fsyncs the file. That fails if the file had fewer bytes, or if any fsync since `reset()` has failed. */
-  flush(bytes: number, done: FlushCallback): void;
+  /** Fsyncs the file. That fails if the file was not yet of this size, or if any fsync since `reset()` has failed. */
+  flush(size: FileSize | undefined, done: FlushCallback): void;
   /** Called at the end of a tenure. */
   reset(): void;
 }

@@ -4,6 +4,7 @@ import { CleanReads, type ReadCallback } from './clean-reads.js';
 import { hasWritten, inherits, nextWait } from './confirming-peers.js';
 import { GroupCommit } from './group-commit.js';
 import type {
+  FileSize,
   NewClient,
   RelayHost,
   RelayLink,
@@ -54,7 +55,7 @@ interface Marker {
   offset: number;
   /** The version of the master's file at that offset. */
   fileVersion?: string;
-  fileBytes?: number;
+  fileSize?: FileSize;
   /** The relay's fsync of that file. */
   flush?: 'running' | 'done' | 'failed';
   afterFlush?: () => void;
@@ -164,7 +165,6 @@ export class Relay {
     this.awaitsReply = false;
     const { replies, ticket } = this.collect();
     replies.push({ session, release });
-    if (this.tenure?.role === 'master') this.groups.replyHeld();
     return ticket;
   }
 
@@ -265,9 +265,8 @@ export class Relay {
         marker.offset = view.offset;
         marker.fileVersion = view.fileVersion;
         marker.batch.offset ??= view.offset;
-        marker.fileBytes = view.fileBytes;
+        marker.fileSize = view.fileSize;
         if (hasWritten(this.confirmedVersion, view.fileVersion)) this.flush(marker, this.host.now() - sentAt);
-        else this.groups.observeMarker(0);
       } else if (this.tenure === tenure) this.endTenure('role-changed', TENURE_ENDED);
     }, true);
     link.publish((failure) => {
@@ -281,7 +280,8 @@ export class Relay {
   /** @param waitedMs how long the marker has waited for the server, which may have run the fsync itself */
   private flush(marker: Marker, waitedMs: number): void {
     marker.flush = 'running';
-    this.host.file.flush(marker.fileBytes ?? Infinity, (isOnDisk, ms) => {
+    if (marker.batch.replies.length > 0) this.groups.close();
+    this.host.file.flush(marker.fileSize, (isOnDisk, ms) => {
       marker.flush = isOnDisk ? 'done' : 'failed';
       this.groups.observeMarker(Math.max(waitedMs, ms));
       if (this.confirmation !== marker) return;
@@ -350,7 +350,7 @@ export class Relay {
       this.host.report.confirmed((this.host.now() - (batches[0] as Batch).since) / 1000);
       this.releaseOrphans(view);
     } else if (this.suspension) this.suspend(0);
-    if (this.batches.every(({ replies }) => replies.length === 0)) this.groups.startGroup();
+    if (!this.groups.isOpen) this.groups.released(sessionsOf(batches).size);
     for (const { replies, clients, ticket } of batches) {
       for (const { release } of replies) release(ticket);
       for (const client of clients) this.admit(client, view);
@@ -413,7 +413,7 @@ export class Relay {
     host.file.reset();
     const held = this.batches.map((batch) => ({ ...batch, replies: batch.replies.splice(0) }));
     const batches = reason === 'unconfirmed' ? [] : provenBatches(held, () => true);
-    const waiting = new Set(batches.flatMap(({ replies }) => replies.map(({ session }) => session)));
+    const waiting = sessionsOf(batches);
     const close = (sessions: RelaySession[]) =>
       host.report.closed(reason, sessions.filter((session) => session.close()).length, cause);
     close([...this.sessions].filter((session) => !waiting.has(session)));
@@ -508,7 +508,7 @@ export class Relay {
 
   /** Replies to the held reads with an error. New clients are admitted, because the server itself refuses their writes. */
   private refuseReads(tenure: ReplicationView): void {
-    const holding = new Set(this.batches.flatMap(({ replies }) => replies.map(({ session }) => session)));
+    const holding = sessionsOf(this.batches);
     const refused = new Set([...holding].filter((session) => session.refuseReads(NO_MAJORITY)));
     for (const batch of this.batches) batch.replies = batch.replies.filter(({ session }) => !refused.has(session));
     for (const client of this.takeClients()) this.admit(client, tenure);
@@ -528,6 +528,10 @@ export class Relay {
     for (const session of this.sessions) session.suspend(ms > 0);
     if (suspension) this.host.after(ms, () => this.suspension === suspension && this.suspend(0));
   }
+}
+
+function sessionsOf(batches: readonly Batch[]): Set<RelaySession> {
+  return new Set(batches.flatMap(({ replies }) => replies.map(({ session }) => session)));
 }
 
 function connectedPeers({ replicas }: ReplicationView, { peers }: RelayAccess): number {

@@ -2,7 +2,7 @@ import { closeSync, fdatasync, fstatSync, openSync, readFileSync, statSync } fro
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { MANIFEST, parseManifest } from '../../../redis/aof-manifest.js';
-import type { FlushCallback, RelayFile } from '../drive/host.js';
+import type { FileSize, FlushCallback, RelayFile } from '../drive/host.js';
 
 /** After a slower fsync, the server fsyncs by itself. A hung disk then stops the server, which causes a failover. */
 const SLOW_FSYNC_MS = 250;
@@ -17,7 +17,7 @@ const flushDescriptor = promisify(fdatasync);
  * sends a write to its replicas only after its own fsync, and serves no read in that time.
  */
 export class MasterFile implements RelayFile {
-  private requests: { readonly bytes: number; readonly done: FlushCallback }[] = [];
+  private requests: { readonly size?: FileSize; readonly done: FlushCallback }[] = [];
   private isRunning = false;
   /** The state of each incremental file before its last fsync. */
   private flushed = new Map<string, string>();
@@ -44,8 +44,8 @@ export class MasterFile implements RelayFile {
     if (hasReplaced) this.changed();
   }
 
-  flush(bytes: number, done: FlushCallback): void {
-    this.requests.push({ bytes, done });
+  flush(size: FileSize | undefined, done: FlushCallback): void {
+    this.requests.push({ size, done });
     if (!this.isRunning) void this.run();
   }
 
@@ -62,29 +62,35 @@ export class MasterFile implements RelayFile {
       const requests = this.requests.splice(0);
       const startedAt = performance.now();
       const slow = setTimeout(() => this.pause(Infinity), SLOW_FSYNC_MS).unref();
-      const size = await this.flushFiles().catch(() => -1);
+      const flushed = await this.flushFiles().catch(() => undefined);
+      const isOnDisk = (size?: FileSize) =>
+        !this.hasFailed &&
+        !!size &&
+        !!flushed &&
+        flushed.increments + (size.includesBase ? flushed.base : 0) >= size.bytes;
       const ms = performance.now() - startedAt;
       clearTimeout(slow);
       if (this.pausedUntil === Infinity) this.pausedUntil = performance.now() + PAUSE_AFTER_SLOW_FSYNC_MS;
-      if (this.hasFailed || requests.some(({ bytes }) => size < bytes)) this.pause(PAUSE_AFTER_MISMATCH_MS);
+      if (!requests.every(({ size }) => isOnDisk(size))) this.pause(PAUSE_AFTER_MISMATCH_MS);
       else if (!this.hasFlushed) {
         this.hasFlushed = true;
         this.changed();
       }
-      for (const { bytes, done } of requests) done(!this.hasFailed && size >= bytes, ms);
+      for (const { size, done } of requests) done(isOnDisk(size), ms);
     }
     this.isRunning = false;
   }
 
   /**
-   * Returns the size of all files that a restarted server would load, before their fsync. The server itself fsyncs the
+   * Returns the sizes of the files that a restarted server would load, before their fsync. The server itself fsyncs the
    * manifest and the base file. Older files are flushed first, so that a power cut leaves no gap.
    */
-  private async flushFiles(): Promise<number> {
+  private async flushFiles(): Promise<{ base: number; increments: number } | undefined> {
     const { folder, flushed } = this;
     const files = parseManifest(readFileSync(join(folder, MANIFEST), 'utf8'));
-    if (!files) return -1;
-    let total = files.base ? statSync(join(folder, files.base)).size : 0;
+    if (!files) return undefined;
+    const base = files.base ? statSync(join(folder, files.base)).size : 0;
+    let increments = 0;
     for (const name of flushed.keys()) if (!files.increments.includes(name)) flushed.delete(name);
     for (const name of files.increments) {
       const descriptor = openSync(join(folder, name), 'r');
@@ -93,12 +99,12 @@ export class MasterFile implements RelayFile {
         const state = `${ino} ${size}`;
         if (flushed.get(name) !== state) await flushDescriptor(descriptor).catch(this.fail);
         flushed.set(name, state);
-        total += size;
+        increments += size;
       } finally {
         closeSync(descriptor);
       }
     }
-    return total;
+    return { base, increments };
   }
 
   private readonly fail = (): void => {

@@ -6,6 +6,7 @@ import { Connection } from '../../../redis/connection.js';
 import type { Address, Endpoint } from '../../../redis/endpoint.js';
 import { type Failure, isList, type Outcome } from '../../../redis/outcome.js';
 import {
+  type FileSize,
   type PeerReply,
   RELAY_WAIT_MS,
   type RelayLink,
@@ -32,7 +33,7 @@ const INFO_WITH_FILE = [...INFO, 'persistence', 'cpu'];
 const STREAM_FIELDS =
   /^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms;
 const REPLICA_FIELDS = /^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm;
-const SIZE_FIELDS = /^aof_current_size:(\d+).*?^aof_buffer_length:(\d+)/ms;
+const SIZE_FIELDS = /^aof_current_size:(\d+).*?^aof_base_size:(\d+).*?^aof_buffer_length:(\d+)/ms;
 /** The fields of `fileVersionOf`, in the server's order. It matches only if the file is on and is not being rewritten. */
 const FILE_FIELDS = new RegExp(
   [
@@ -204,7 +205,6 @@ function viewOf(outcome: Outcome, { aliases }: RelayAccess): ReplicationView | F
   const info = String(outcome.reply);
   const [, role, links = '', replicationId, previousId = '', offset, secondOffset] = STREAM_FIELDS.exec(info) ?? [];
   if (!replicationId) return { kind: 'error', message: 'INFO has no replication section' };
-  const [, written, buffered] = SIZE_FIELDS.exec(info) ?? [];
   return {
     role: role === 'slave' ? 'replica' : 'master',
     replicationId,
@@ -212,7 +212,7 @@ function viewOf(outcome: Outcome, { aliases }: RelayAccess): ReplicationView | F
     // `second_repl_offset` is the first byte that does not belong to the previous stream.
     previous: { replicationId: previousId, offset: Number(secondOffset) - 1 },
     fileVersion: fileVersionOf(info),
-    fileBytes: written === undefined ? undefined : Number(written) + Number(buffered),
+    fileSize: fileSizeOf(info),
     linkUp: links.includes('master_link_status:up'),
     replicas: replicasOf(links, aliases),
   };
@@ -226,6 +226,11 @@ function replicasOf(links: string, aliases: RelayAccess['aliases']): Replication
     replicas.push({ host: aliases?.[host] ?? host, port: Number(port), state, offset: Number(offset) });
   }
   return replicas;
+}
+
+function fileSizeOf(info: string): FileSize | undefined {
+  const [, written, base, buffered] = SIZE_FIELDS.exec(info) ?? [];
+  return written === undefined ? undefined : { bytes: Number(written) + Number(buffered), includesBase: base !== '0' };
 }
 
 /**

@@ -30,11 +30,7 @@ export class PeerWitness implements Witness {
     if (performance.now() < this.reconnectAt) return undefined;
     this.reconnectAt = performance.now() + RECONNECT_MS;
     try {
-      const options = { maxPending: MAX_PENDING, idleTimeoutMs: IDLE_TIMEOUT_MS };
-      this.connection = Connection.open(this.endpoint(), {
-        ...options,
-        setup: [['CLIENT', 'SETNAME', 'relay-witness']],
-      });
+      this.connection = Connection.open(this.endpoint(), { maxPending: MAX_PENDING, idleTimeoutMs: IDLE_TIMEOUT_MS });
       return this.connection;
     } catch {
       return undefined;

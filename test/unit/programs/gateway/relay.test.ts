@@ -33,9 +33,9 @@ function serving(server = master()): ScriptedHost {
   return host.advance(1000);
 }
 
-/** Returns a relay that holds a reply for `a`. Its last `markers` markers have waited that long for the master. */
-function confirming(ms: number, view = master(), host = serving(view), markers = 4): ScriptedHost {
-  for (let earlier = 1; earlier < markers; earlier++) host.hold('a').advance(ms).reply(view).advance(1000);
+/** Returns a relay that holds the reply to a write for `a`. Its last `markers` fsyncs have taken that long. */
+function confirming(ms: number, view = master(), host = serving(view), markers = 8): ScriptedHost {
+  for (let earlier = 0; earlier < markers; earlier++) host.hold('a').advance(ms).reply(view).advance(1000);
   host.takeEvents();
   return host.hold('a').advance(ms).reply(view, { count: 2 });
 }
@@ -225,25 +225,6 @@ describe('after a confirmation from disk', () => {
     expect(host.reply({ ...inMemory, fileVersion: 'last' }).outstanding()).toEqual(['WAITAOF 1']);
   });
 
-  it('a busy relay assumes writes for a while after a burst, and then reads the file version again', () => {
-    const host = serving(onDisk)
-      .hold('a')
-      .reply({ ...onDisk, fileVersion: '1' }, { count: 2 });
-    let link = 0;
-    /** Confirms the oldest marker after a later reply has arrived. Returns whether that needed an fsync. */
-    const needsFsync = (fileVersion: string) => {
-      host.hold('b').reply({ ...onDisk, fileVersion }, { link: 1 - link });
-      const waitsForDisk = host.reply({ ...inMemory, fileVersion }, { link }).outstanding()[link] === 'WAITAOF 1';
-      host.reply({ ...onDisk, fileVersion }, { link });
-      link = 1 - link;
-      return waitsForDisk;
-    };
-    expect(['2', '3', '4', '5', '6'].map(needsFsync)).not.toContain(false);
-    const reads = Array.from({ length: 40 }, () => needsFsync('6'));
-    expect(reads.slice(0, 25)).not.toContain(false);
-    expect(reads.slice(32)).not.toContain(true);
-  });
-
   it('the same file version proves nothing in the next tenure', () => {
     const next = { ...inMemory, replicationId: 'new' };
     const host = serving(onDisk).accept('c').reply(next).reply(next, SPARE).reply(next, SPARE);
@@ -251,18 +232,126 @@ describe('after a confirmation from disk', () => {
   });
 });
 
-describe('a request', () => {
-  it('waits until all held replies are confirmed if the disk is slow', () => {
-    const host = confirming(10).hold('b').submit('c').submit('d').reply(master());
+describe("the relay's fsync of the master's file", () => {
+  const unsynced = { ...master(), fsynced: fsynced(1, false) };
+  function flushing(): ScriptedHost {
+    const host = serving();
+    host.flushes = [];
+    return host.hold('a').reply(unsynced, { count: 2 });
+  }
+
+  it('starts before the replicas reply, and holds the reply until it ends', () => {
+    const host = flushing();
+    expect(host.flushes).toHaveLength(1);
+    expect(host.reply(unsynced).advance(200).takeEvents()).toBe('');
+    host.flushes?.[0]?.(true, 200);
     expect(host.takeEvents()).toBe('a released');
-    expect(host.reply(master(), SPARE).takeEvents()).toBe('c forwarded, d forwarded, b released');
-    expect(host.hold('a').submit('b').advance(8).submit('a').takeEvents()).toBe('b forwarded');
+  });
+
+  it('makes the replicas report their fsync, and does not replace that report', () => {
+    const host = flushing();
+    host.flushes?.[0]?.(true, 5);
+    expect(host.ackRequests).toBe(1);
+    expect(host.reply({ ...unsynced, fsynced: fsynced(0, false) }).outstanding()).toEqual(['WAITAOF 1']);
+    expect(host.reply(unsynced).takeEvents()).toBe('a released');
+  });
+
+  it("leaves the reply to the server's own fsync if it fails", () => {
+    const host = flushing().reply(unsynced);
+    host.flushes?.[0]?.(false, 5);
+    expect(host.reply(unsynced).outstanding()).toEqual(['FSYNC 0']);
+    expect(host.reply({ ...unsynced, fsynced: fsynced(1) }).takeEvents()).toBe('a released');
+  });
+
+  it('releases nothing after the end of its tenure', () => {
+    const host = flushing().reply(unsynced).advance(250).replyAsPeer(newMaster(0));
+    host.flushes?.[0]?.(true, 300);
+    expect(host.takeEvents()).not.toContain('released');
+  });
+});
+
+describe('a read', () => {
+  /** Returns a relay that has confirmed all changes since it began to watch the keys. */
+  function watching(maxStaleMs = 0): ScriptedHost {
+    const host = Object.assign(serving(), { maxStaleMs }).read('a', 'first');
+    host.changed();
+    expect(host.sync().witness('term', 'term').takeEvents()).toBe('first held');
+    host.hold('a').reply(master()).takeEvents();
+    return host;
+  }
+
+  it('needs the sync and one witness, but no marker', () => {
+    const host = watching().read('a', 'key');
+    expect(host.sync().witness(undefined).takeEvents()).toBe('');
+    expect(host.witness('term').takeEvents()).toBe('key clean');
+    expect(host.read('a', 'key').witness('term', 'term').takeEvents()).toBe('');
+    expect(host.sync().takeEvents()).toBe('key clean');
+    expect(host.outstanding()).toEqual(['']);
+  });
+
+  it('is held if its key has changed, until a later marker is confirmed', () => {
+    const host = watching().hold('b').read('a', 'key').read('a', 'other');
+    host.changed(['key']);
+    expect(host.sync().witness('term', 'term').sync().witness('term', 'term').takeEvents()).toBe(
+      'key held, other clean',
+    );
+    expect(host.reply(master()).read('a', 'key').takeEvents()).toBe('b released, key held');
+    host.hold('a').reply(master()).read('a', 'key');
+    expect(host.sync().witness('term').takeEvents()).toBe('a released, key clean');
+  });
+
+  it('is held after more changes than the relay can remember', () => {
+    const host = watching();
+    host.changed(['x'.repeat(2 ** 21)]);
+    expect(host.read('a', 'key').takeEvents()).toBe('key held');
+  });
+
+  it.each<[string, (host: ScriptedHost) => unknown]>([
+    ['the peers are in another term', (host) => host.sync().witness('later', undefined)],
+    ["the pod's agent has left the term", (host) => Object.assign(host, { ownTerm: undefined }).witness('term').sync()],
+    ['the sync fails', (host) => host.witness('term').sync(false)],
+    ['the peers are silent', (host) => host.sync().advance(350)],
+    ['the tenure ends', (host) => host.accept('c').reply(REPLICA)],
+  ])('is held if %s, and so is the next one', (_, fail) => {
+    const host = watching().read('a', 'key');
+    fail(host);
+    expect(host.read('a', 'next').sync().witness('term', 'term').takeEvents()).toMatch(/^key held, .*next held$/);
+  });
+
+  it('is held on a replica, and during a drain', () => {
+    expect(serving(REPLICA).read('a', 'key').takeEvents()).toBe('key held');
+    expect(watching().drain().read('a', 'key').takeEvents()).toContain('key held');
+  });
+
+  it('needs no witness within maxReadStaleness of a request that a majority has answered', () => {
+    const host = watching(100).advance(99).read('a', 'key');
+    expect(host.sync().takeEvents()).toBe('key clean');
+    expect(host.read('a', 'late').advance(1).sync().takeEvents()).toBe('');
+    expect(host.witness(...host.witnessRequests.map(() => 'term')).takeEvents()).toBe('late clean');
+  });
+});
+
+describe('a request', () => {
+  it('waits for the held replies if the disk is slow, and then for the next writes of their clients', () => {
+    const host = confirming(10).submit('c').submit('d').reply(master());
+    expect(host.takeEvents()).toBe('a released');
+    expect(host.submit('a').takeEvents()).toBe('c forwarded, d forwarded, a forwarded');
+  });
+
+  it('waits only a part of an fsync for those clients', () => {
+    const host = confirming(10).submit('c').reply(master()).advance(3);
+    expect(host.takeEvents()).toBe('a released');
+    expect(host.advance(1).takeEvents()).toBe('c forwarded');
+  });
+
+  it('does not wait if it only reads', () => {
+    expect(confirming(10).submit('c').submit('reader').takeEvents()).toBe('reader forwarded');
   });
 
   it.each([
-    ['the disk is fast', () => confirming(2.9)],
-    ['a busy CPU has delayed only a few markers', () => confirming(10, master(), serving(), 3)],
-    ['the disk has become fast again', () => confirming(0.5, master(), confirming(10).reply(master()), 13)],
+    ['the disk is fast', () => confirming(1.9)],
+    ['a busy CPU has delayed only a few markers', () => confirming(10, master(), serving(), 6)],
+    ['the disk has become fast again', () => confirming(0.5, master(), confirming(10).reply(master()).advance(10), 13)],
     ['the master has not written', () => confirming(10, { ...master(), fileVersion: 'first' })],
     ['no reply is held', () => confirming(10).reply(master()).advance(100)],
   ])('does not wait if %s', (_, prepare) => {
@@ -340,7 +429,7 @@ describe('the end of a tenure', () => {
   it.each([
     ['at once', () => serving().submit('a')],
     ['after a confirmed reply', () => serving().submit('a').hold('a').reply(master()).advance(100).submit('a')],
-    ['after a delay', () => confirming(10).submit('b').reply(master())],
+    ['after a delay', () => confirming(10).submit('b').reply(master()).advance(4)],
   ])('is detected if the master hangs on a request that was forwarded %s', (_, prepare) => {
     const host = prepare().advance(500).replyAsPeer(newMaster(999));
     expect(host.closures).toEqual(['2 role-changed: one has become the master']);

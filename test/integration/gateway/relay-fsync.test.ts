@@ -1,0 +1,86 @@
+// The relay's fsync of the file of a real master with `appendfsync no`.
+
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { MasterFile } from '../../../src/programs/gateway/relay/master-file.js';
+import { RELAYED_PROGRAMS } from '../mover/support/plain-server.js';
+import { relayedMaster, until } from './relayed-servers.js';
+
+describe.each(RELAYED_PROGRAMS)('$name', (program) => {
+  it('confirms writes that the server does not fsync, also during a rewrite', async () => {
+    const { master, connection, relay } = await relayedMaster(program);
+    await until(() => expect(relay.fsyncs()).toBe(true));
+    await master.ask('CONFIG', 'SET', 'appendfsync', 'no', 'rdb-key-save-delay', '60000000');
+    expect(await connection.send(['INCR', 'count'])).toMatchObject({ reply: 1 });
+    await master.ask('BGREWRITEAOF');
+    expect(await connection.send(['INCR', 'count'])).toMatchObject({ reply: 2 });
+    expect(await master.ask('INFO', 'persistence')).toContain('aof_rewrite_in_progress:1');
+    await master.ask('CONFIG', 'SET', 'appendonly', 'no');
+  });
+
+  // Redis 7.0 lacks WAITAOF, and runs only in rehearsals.
+  it.runIf(!program.name.startsWith('redis 7.0'))(
+    'holds a write that is only in a temporary file, and returns the fsyncs to the server',
+    async () => {
+      const { master, connection, relay, isHeld } = await relayedMaster(program);
+      await master.ask('CONFIG', 'SET', 'appendonly', 'no', 'appendfsync', 'no', 'rdb-key-save-delay', '60000000');
+      await master.ask('CONFIG', 'SET', 'appendonly', 'yes');
+      const write = connection.send(['INCR', 'count']);
+      await until(() => expect(relay.fsyncs()).toBe(false));
+      expect(await isHeld(write)).toBe(true);
+      await master.ask('CONFIG', 'SET', 'appendonly', 'no');
+    },
+  );
+});
+
+it("returns the fsyncs to the server if a client's WAITAOF needs them", async () => {
+  const { connection, relay } = await relayedMaster();
+  await until(() => expect(relay.fsyncs()).toBe(true));
+  await connection.send(['WAITAOF', '0', '1', '1']);
+  expect(relay.fsyncs()).toBe(true);
+  await connection.send(['WAITAOF', '1', '1', '1']);
+  expect(relay.fsyncs()).toBe(false);
+});
+
+describe('a file', () => {
+  function fileWith(files: Record<string, string>) {
+    const folder = mkdtempSync(join(tmpdir(), 'aof-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const manifest = 'file base seq 1 type b\nfile old seq 1 type h\nfile incr seq 2 type i\n';
+    for (const [name, text] of Object.entries({ 'appendonly.aof.manifest': manifest, ...files }))
+      writeFileSync(join(folder, name), text);
+    const file = new MasterFile(folder, () => {});
+    const flush = (bytes: number, includesBase = true) =>
+      new Promise((resolve) => file.flush({ bytes, includesBase }, resolve));
+    return { file, flush, incr: join(folder, 'incr') };
+  }
+
+  it('is on disk only up to the size of the files that a restart would load', async () => {
+    const { flush } = fileWith({ base: '123', old: 'superseded', incr: '45' });
+    expect(await Promise.all([flush(5), flush(6), flush(2, false), flush(3, false)])).toEqual([
+      true,
+      false,
+      true,
+      false,
+    ]);
+  });
+
+  it('is not on disk if a part is missing', async () => {
+    const { file, flush } = fileWith({ base: '123' });
+    expect([await flush(0), file.replacesServerFsync]).toEqual([false, false]);
+  });
+
+  it('is not on disk after a failed fsync, until the next tenure', async () => {
+    const { file, flush, incr } = fileWith({ base: '123' });
+    // This device refuses fdatasync.
+    symlinkSync('/dev/null', incr);
+    expect(await flush(3)).toBe(false);
+    rmSync(incr);
+    writeFileSync(incr, '45');
+    expect(await flush(5)).toBe(false);
+    file.reset();
+    expect(await flush(5)).toBe(true);
+  });
+});

@@ -1,0 +1,136 @@
+// Reads of clean keys, with real servers. The replica is stalled, so a reply that needs a confirmation never arrives.
+
+import { rmSync, writeFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { RelaySettings } from '../../../src/programs/gateway/relay/start.js';
+import { Connection } from '../../../src/redis/connection.js';
+import { freePort } from '../../support/free-port.js';
+import { everyWrite } from '../engines/write-commands.js';
+import { type Program, RELAYED_PROGRAMS } from '../mover/support/plain-server.js';
+import { PEER_A, relayTo, replicaOf, resume, server, stall, until } from './relayed-servers.js';
+
+async function witnessed(program?: Program, settings: Partial<RelaySettings> = {}) {
+  const master = await server(program);
+  const replica = await replicaOf(master, PEER_A);
+  const readPort = await freePort();
+  const peer = await relayTo(replica, {}, { host: PEER_A, readPort });
+  const relayed = await relayTo(master, {}, { readPort, ...settings });
+  for (const { termFile } of [peer, relayed]) writeFileSync(termFile, 'first');
+  const reader = await relayed.admitted();
+  /** Returns once all changes are confirmed, and the replica is stalled. */
+  const settle = async () => {
+    await resume(replica);
+    await until(async () => {
+      const before = relayed.metric('relay_clean_reads_total');
+      await reader.send(['DBSIZE']);
+      await reader.send(['GET', 'unused']);
+      expect(relayed.metric('relay_clean_reads_total')).toBeGreaterThan(before);
+    });
+    await stall(replica);
+  };
+  await master.ask('MSET', 'key', 'old', 'other', 'value');
+  await settle();
+  return { master, replica, peer, reader, settle, ...relayed };
+}
+
+describe.each(RELAYED_PROGRAMS)('$name', (program) => {
+  it('a read waits only for changes of its own keys, whatever has made them', async () => {
+    const { master, replica, reader, settle, admitted, isHeld } = await witnessed(program);
+    const changes: Record<string, string[]> = {
+      write: ['SET', 'key', 'new'],
+      script: ['EVAL', "return redis.call('SET', 'key', 'scripted')", '0'],
+      expiry: ['PEXPIRE', 'key', '1'],
+    };
+    await resume(replica);
+    const second = await admitted();
+    for (const [name, command] of Object.entries(changes)) {
+      await settle();
+      await master.ask(...command);
+      const held = reader.send(['MGET', 'other', 'key']);
+      expect(await isHeld(held), name).toBe(true);
+      expect(await second.send(['GET', 'other']), name).toEqual({ kind: 'reply', reply: 'value' });
+    }
+  });
+
+  it.each([
+    ['a swap in a script', ['EVAL', "return redis.call('SWAPDB', 0, 1)", '0']],
+    ['a flush', ['FLUSHALL']],
+    ['an eviction', ['CONFIG', 'SET', 'maxmemory-policy', 'allkeys-random', 'maxmemory', '1']],
+  ])('a missing key is held after %s', async (_, command) => {
+    const { master, reader, isHeld } = await witnessed(program);
+    await master.ask(...command);
+    expect(await isHeld(reader.send(['GET', 'key']))).toBe(true);
+  });
+
+  it('the server reports every key whose value or TTL a write command changes', async () => {
+    const { endpoint } = await server(program);
+    const reported = new Set<string>();
+    const onPush = ([, keys]: readonly unknown[]) => [keys].flat().map((key) => reported.add(String(key)));
+    const watch = Connection.open(endpoint, {
+      onPush,
+      setup: [
+        ['HELLO', '3'],
+        ['CLIENT', 'TRACKING', 'ON', 'BCAST'],
+      ],
+    });
+    const client = Connection.open(endpoint, { encoding: 'latin1' });
+    const ask = async (...command: string[]) => ((await client.send(command)) as { reply?: unknown }).reply;
+    const stateOf = async (key: string) => {
+      // No lookup shows a stream's consumer groups.
+      const value = (await ask('TYPE', key)) === 'stream' ? ask('XRANGE', key, '-', '+') : ask('DUMP', key);
+      return [key, `${await value} ${await ask('PEXPIRETIME', key)}`] as const;
+    };
+    const snapshot = async () => new Map(await Promise.all(((await ask('KEYS', '*')) as string[]).map(stateOf)));
+    await watch.send(['PING']);
+    const unreported: string[] = [];
+    let changes = 0;
+    const dumps = { value: Buffer.alloc(0), functions: Buffer.alloc(0) };
+    for (const command of everyWrite('k', dumps).filter(([name]) => name !== 'SELECT' && name !== 'FLUSHDB')) {
+      const before = await snapshot();
+      reported.clear();
+      await client.send(command);
+      await watch.send(['PING']);
+      const after = await snapshot();
+      const changed = [...new Set([...before.keys(), ...after.keys()])].filter(
+        (key) => before.get(key) !== after.get(key),
+      );
+      changes += changed.length;
+      if (changed.some((key) => !reported.has(key))) unreported.push(String(command[0]));
+    }
+    for (const connection of [watch, client]) connection.close();
+    expect(unreported).toEqual([]);
+    expect(changes).toBeGreaterThan(90);
+  });
+});
+
+it('replies keep their order in a pipeline, and a clean read before a write does not wait for that write', async () => {
+  const { replica, reader, isHeld } = await witnessed();
+  const first = reader.send(['GET', 'other']);
+  await first;
+  const replies = [reader.send(['SET', 'key', 'new']), reader.send(['GET', 'other']), reader.send(['GET', 'key'])];
+  expect(await isHeld(Promise.race(replies))).toBe(true);
+  await resume(replica);
+  expect(await Promise.all([first, ...replies])).toMatchObject(
+    ['value', 'OK', 'value', 'new'].map((reply) => ({ reply })),
+  );
+});
+
+it.each(['peer', 'own'])('a read is held once the %s agent has left the term', async (which) => {
+  const { peer, termFile, reader, isHeld } = await witnessed();
+  rmSync(which === 'peer' ? peer.termFile : termFile);
+  expect(await isHeld(reader.send(['GET', 'key']))).toBe(true);
+});
+
+it('a read is held if the server keeps no statistics of SWAPDB', async () => {
+  const { master, reader, isHeld } = await witnessed();
+  await master.ask('CONFIG', 'SET', 'latency-tracking', 'no');
+  await master.ask('CONFIG', 'RESETSTAT');
+  expect(await isHeld(reader.send(['GET', 'key']))).toBe(true);
+});
+
+it('with maxReadStaleness, reads outlast the peers for that time', async () => {
+  const { peer, reader, isHeld } = await witnessed(undefined, { maxStaleMs: 3000 });
+  peer.relay.close();
+  expect(await reader.send(['GET', 'key'])).toEqual({ kind: 'reply', reply: 'old' });
+  await until(async () => expect(await isHeld(reader.send(['GET', 'key']))).toBe(true));
+});
