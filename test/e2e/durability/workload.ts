@@ -6,6 +6,8 @@ const COMMAND_PAUSE_MS = 10;
 const JOB_PAUSE_MS = 50;
 /** Few enough that the clients often use the same register at the same time. */
 const REGISTERS = 4;
+/** The time after which a key with a TTL of 1 ms has certainly expired. */
+const EXPIRY_MS = 5;
 const RECOVERY_SECONDS = 60;
 
 /** Returns the value that it found, so that a failed compare-and-set is a read. */
@@ -23,6 +25,8 @@ export interface WorkloadClient {
     readonly resendsCommands?: boolean;
     /** Whether the client never writes. No blocked write then keeps it from reading stale data. @default false */
     readonly onlyReads?: boolean;
+    /** Whether some writes empty their register by expiry. All servers then need the same clock. @default false */
+    readonly expires?: boolean;
   };
   /** The time of each reply that was not an error, in milliseconds of `performance.now()`. */
   readonly replyTimes: readonly number[];
@@ -147,16 +151,18 @@ export class Workload<Client extends WorkloadClient = WorkloadClient> {
     // A write that takes effect twice is not linearizable on any server, so a client that resends only reads.
     const { resendsCommands, onlyReads } = client.plan;
     const kind = resendsCommands || onlyReads ? 'read' : ((['read', 'write', 'cas'] as const)[randomInt(3)] ?? 'read');
-    const [value, expected] = [this.nextId(), this.lastSeen.get(key) ?? ''];
+    const expires = kind === 'write' && client.plan.expires && randomInt(3) === 0;
+    const [value, expected] = [expires ? '' : this.nextId(), this.lastSeen.get(key) ?? ''];
     const commands = {
       read: ['GET', key],
-      write: ['SET', key, value],
+      write: expires ? ['PEXPIRE', key, '1'] : ['SET', key, value],
       cas: ['EVAL', COMPARE_AND_SET, '1', key, expected, value],
     };
     const operation: Operation = { client: client.plan.name, kind, key, value, expected, start: microseconds() };
     this.history.push(operation);
     const reply = await client.send(commands[kind]);
     if (!reply) return;
+    if (expires) await sleep(EXPIRY_MS);
     operation.end = microseconds();
     operation.result = kind === 'write' ? 'OK' : String(reply.value ?? '');
     // The checker relies on this: a compare-and-set only expects a value that an operation has returned.

@@ -37,7 +37,7 @@ class RelayClient implements WorkloadClient {
     private readonly routing: Routing,
     index: number,
   ) {
-    this.plan = { name: `${routing} ${index}`, onlyReads: index === 2 };
+    this.plan = { name: `${routing} ${index}`, onlyReads: index === 2, expires: true };
     const discovery = discoveryOf(endpoints, CONNECT_TIMEOUT_MS);
     if (routing === 'sentinel') {
       this.watch = new MasterWatch(discovery);

@@ -83,6 +83,8 @@ interface Cut {
   readonly lostMs: number;
   /** The time from the return of the power until the topology is healthy. */
   readonly recoveryMs: number;
+  /** The copies on all volumes that are reported as `OldDataKept`, after this and all earlier cuts. */
+  readonly reportedCopies?: number;
 }
 
 export interface OutageResult {
@@ -181,6 +183,8 @@ export class OutageRun {
     const missing = keysBefore + acknowledged - lost - Number(await view.redis(next, 'DBSIZE'));
     if (missing > 0) throw new Error(`${missing} keys that had survived the previous power cut are lost`);
     const lostMs = Math.max(0, Math.round(cutAt - (lostWrites[0]?.at ?? cutAt)));
-    return { during, interrupted, acknowledged, lost, lostMs, recoveryMs };
+    const folders = servers.flatMap((pod) => readdirSync(onVolume(rehearsal, pod, 'redis')));
+    const reportedCopies = folders.filter((name) => name.startsWith('replaced-')).length;
+    return { during, interrupted, acknowledged, lost, lostMs, recoveryMs, reportedCopies };
   }
 }

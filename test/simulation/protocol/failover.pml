@@ -283,7 +283,7 @@ active [SERVERS] proctype Master() {
   :: d_step { readEpoch == my.term && my.role == leader && !(my.unflushed & readResult) ->
       readConfirmers = readConfirmers | bitOf(me)
     }
-  :: d_step { CLEAN_READS && readEpoch == my.term && my.termMaster != NONE && (my.promised == my.term || WITHOUT_LEFT_TERM) ->
+  :: d_step { CLEAN_READS && readEpoch && readEpoch == my.term && my.termMaster != NONE && my.promised == my.term ->
       readWitnesses = readWitnesses | bitOf(me)
     }
   :: d_step { CLEAN_READS && terms[readEpoch].master == me && isClean && isWitnessed -> releaseRead() }

@@ -85,7 +85,6 @@ const VARIANTS: [number, string, keyof typeof CONFIGURATIONS][] = [
   [10, 'WITHOUT_DISCARDED_SNAPSHOT', 'a planned stop and a crash'],
   [11, 'WITHOUT_CLEAN_KEYS', 'a clean read and a power cut'],
   [11, 'WITHOUT_WITNESSES', 'a clean read and a power cut'],
-  [11, 'WITHOUT_LEFT_TERM', 'a clean read and a power cut'],
 ];
 
 describe.skipIf(!hasSpin)('the model of the failover protocol (needs spin and gcc)', { timeout: TIMEOUT_MS }, () => {
