@@ -12,7 +12,7 @@ const RECOVERY_SECONDS = 60;
 
 /** Returns the value that it found, so that a failed compare-and-set is a read. */
 const COMPARE_AND_SET = `local found = redis.call('GET', KEYS[1]) or ''
-if found == ARGV[1] then redis.call('SET', KEYS[1], ARGV[2]) end
+if found == ARGV[1] then redis.call('SET', KEYS[1], ARGV[2], 'KEEPTTL') end
 return found`;
 /** The write makes this script fail on a replica, which could be behind. */
 const READ_BACK = "redis.call('SADD', KEYS[1], 'end') return redis.call('SMEMBERS', KEYS[1])";
