@@ -3,8 +3,10 @@
 //   Measures the targets in turns, and prints the medians of the rounds. Each round's figures go to stderr.
 //   PART        `fsyncs` or `round-trips` counts the steps that a command waits for. `5/1` measures latency and throughput
 //               with 5 ms per fsync and a round trip of 1 ms between the pods. With `0/0`, the CPU is the limit.
+//               `shapes` runs redis-benchmark with pipelines, many clients, large values and scripts.
 //   --targets   Profiles, `plain` for plain Sentinel, `waitaof` for plain Sentinel with `appendfsync always` and clients that
-//               send `WAIT` and `WAITAOF`, and `bare` for one server with `appendfsync always`.
+//               send `WAIT` and `WAITAOF`, and `bare` for one server with `appendfsync always`. `stale` is `durable` with
+//               `maxReadStaleness`. `tls` is `durable` with TLS, and works only for `shapes`.
 //   --baseline  Adds `durable` from another checkout, and the median ratio of the two within a round. Both checkouts must be
 //               built. If the machine's speed varies, use many short rounds: `0/0 --rounds 60 --seconds 0.2`.
 //   It needs root and `sh tools/prerequisites.sh machines`. With TMPDIR in memory, an fsync takes only the injected time.
@@ -12,12 +14,13 @@ import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
 import { markdownTable, median } from '../../test/e2e/cluster/support/figures.js';
 import { shuffled } from '../../test/e2e/cluster/support/random.js';
-import { type Destination, runLoad } from './load.js';
+import { besideWorkers, type Destination, runLoad } from './load.js';
+import { measureShapes } from './shapes.js';
 import { type Delays, startBareServer, startTopology, type Target } from './targets.js';
 
 /** To count steps, each is made so slow that nothing else matters. */
 const STEP_MS = 50;
-const WARM_UP_SECONDS = 2;
+const WARM_UP_SECONDS = 1;
 const BASELINE = 'durable (baseline)';
 const DEFAULT_PARTS = ['fsyncs', 'round-trips', '0/0', '1/1', '5/1'];
 
@@ -47,7 +50,8 @@ export async function main(args: readonly string[]): Promise<number> {
       targets.set(name, await (name === 'bare' ? startBareServer(engine) : startTopology('.', name, engine)));
     if (baseline) targets.set(BASELINE, await startTopology(baseline, 'durable', engine));
     // This warms up the JIT compilers.
-    for (const { endpoint } of targets.values()) await measureSpeed(await endpoint(), WARM_UP_SECONDS);
+    const warmUp = positionals.includes('shapes') ? measureShapes : measureSpeed;
+    for (const { endpoint } of targets.values()) await warmUp(await endpoint(), WARM_UP_SECONDS);
     for (const part of parts) await runPart(part, targets, Number(values.rounds), seconds);
     return 0;
   } finally {
@@ -57,6 +61,7 @@ export async function main(args: readonly string[]): Promise<number> {
 
 function parsePart(name: string): Part {
   const steps = { title: `${name} in series`, fsyncMs: 0, roundTripMs: 0, measure: countSteps };
+  if (name === 'shapes') return { ...steps, title: 'commands per second', measure: measureShapes };
   if (name === 'fsyncs') return { ...steps, fsyncMs: STEP_MS };
   if (name === 'round-trips') return { ...steps, roundTripMs: STEP_MS };
   if (!/^\d+\/[\d.]+$/.test(name)) throw new Error(`Unknown part '${name}'. Examples: ${DEFAULT_PARTS.join(', ')}.`);
@@ -103,16 +108,17 @@ async function countSteps(endpoint: Destination, seconds: number): Promise<Figur
 }
 
 async function measureSpeed(endpoint: Destination, seconds: number): Promise<Figures> {
+  const paced = (keys?: number) => runLoad(endpoint, { clients: 250, writes: 0.1, pauseMs: 95, keys }, seconds / 2);
   const writers = await runLoad(endpoint, { clients: 50, writes: 1 }, seconds);
   const mixed = await runLoad(endpoint, { clients: 50, writes: 0.1 }, seconds);
   return {
     '50 writers, per second': writers.perSecond,
-    'median ms': writers.medianMs,
     'p99 ms': writers.p99Ms,
     '10% writes, per second': mixed.perSecond,
     '50 readers, per second': (await runLoad(endpoint, { clients: 50, writes: 0 }, seconds / 2)).perSecond,
-    '10% writes with pauses, ms': (await runLoad(endpoint, { clients: 100, writes: 0.1, pauseMs: 40 }, seconds / 2))
-      .medianMs,
+    'GET at 5,000/s with 10% writes, ms': (await paced()).medianMs,
+    'beside workers, ms': (await besideWorkers(endpoint, paced)).medianMs,
+    'of one hot key, ms': (await paced(1)).medianMs,
     'lone GET, ms': (await runLoad(endpoint, { clients: 1, writes: 0 }, seconds / 4)).medianMs,
     'lone SET, ms': (await runLoad(endpoint, { clients: 1, writes: 1 }, seconds / 4)).medianMs,
   };

@@ -55,26 +55,28 @@ const PLAIN: Readonly<Record<string, { profile: string; confirmsWrites: boolean 
   waitaof: { profile: 'strict', confirmsWrites: true },
 };
 
+const VARIANTS: Readonly<Record<string, object>> = {
+  stale: { maxReadStaleness: '100ms' },
+  tls: { tls: { secret: {} } },
+};
+
 /**
  * Starts a rehearsal with the programs of a built checkout.
- * @param name a profile, `plain`, `waitaof`, or `stale` for `durable` with `maxReadStaleness`
+ * @param name a profile, or a key of `PLAIN` or `VARIANTS`
  */
 export async function startTopology(checkout: string, name: string, engine: string): Promise<Target> {
   const { profile = name, confirmsWrites } = PLAIN[name] ?? {};
-  const objects = synthesizeWith(checkout, {
-    engine,
-    ...(name === 'stale' ? { maxReadStaleness: '100ms' } : { profile }),
-  });
+  const objects = synthesizeWith(checkout, { engine, ...(VARIANTS[name] ?? { profile }) });
   const rehearsal = await Rehearsal.create(name in PLAIN ? withoutAgent(objects) : objects);
   const machines = new Machines(rehearsal);
   await machines.start({ faultyDisks: false });
   await rehearsal.healthy();
-  const { addressOf, password } = rehearsal.endpoints;
+  const { addressOf, password, tls } = rehearsal.endpoints;
   const port = REDIS_PORT;
   const links = rehearsal.servers.map((to) => ({ from: rehearsal.servers.filter((pod) => pod !== to), to }));
   let link: { readonly roundTripMs: number; readonly remove?: () => Promise<void> } = { roundTripMs: 0 };
   return {
-    endpoint: async () => ({ host: addressOf(await rehearsal.healthy()), port, password, confirmsWrites }),
+    endpoint: async () => ({ host: addressOf(await rehearsal.healthy()), port, password, tls, confirmsWrites }),
     delay: async ({ fsyncMs, roundTripMs }) => {
       for (const pod of rehearsal.servers) machines.configure(pod, { fsyncDelayMs: fsyncMs });
       if (roundTripMs === link.roundTripMs) return;

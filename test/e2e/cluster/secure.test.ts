@@ -54,7 +54,9 @@ async function tellsOf({ kubectl, manifest }: Deployment): Promise<void> {
     const told = await read('/metrics');
     for (const line of [/^redis_up 1$/m, /^redis_memory_used_bytes /m, /^redis_slowlog_length /m])
       expect(told).toMatch(line);
-    expect(await read(`/scrape?target=${exporterTarget(MEMBER_SENTINEL_PORT, true)}`)).toMatch(/^redis_sentinel_masters 1$/m);
+    expect(await read(`/scrape?target=${exporterTarget(MEMBER_SENTINEL_PORT, true)}`)).toMatch(
+      /^redis_sentinel_masters 1$/m,
+    );
   }
 }
 
