@@ -33,6 +33,7 @@ export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): C
       RUN_DIR,
       HOLDS_REPLIES: holdsReplies ? 'yes' : 'no',
       ...(holdsReplies && {
+        ENGINE: facts.engine,
         DATA_DIR,
         RELAY_BUFFER_BYTES: relayBufferBytes(bytes(resources.gateway.limits.memory)),
         RELAY_CONNECTIONS: connectionLimits(props).relay,

@@ -62,7 +62,7 @@ function sendHeartbeats({ response }: HttpExchange, relay: RunningRelay, refused
 }
 
 function relaySettings(settings: GatewaySettings): RelaySettings {
-  const { bind, runDir, dataDir, maxStaleMs, bufferBytes, relayConnections, tls } = settings;
+  const { bind, runDir, dataDir, engine, maxStaleMs, bufferBytes, relayConnections, tls } = settings;
   return {
     serverSocket: join(runDir, SERVER_SOCKET_FILE),
     host: bind,
@@ -70,6 +70,7 @@ function relaySettings(settings: GatewaySettings): RelaySettings {
     accessFile: join(runDir, RELAY_ACCESS_FILE),
     termFile: join(runDir, TERM_FILE),
     aofDir: join(dataDir, 'redis', AOF_DIR),
+    engine,
     maxStaleMs,
     bufferBytes,
     maxConnections: relayConnections,

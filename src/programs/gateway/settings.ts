@@ -7,6 +7,8 @@ export interface GatewaySettings {
   readonly runDir: string;
   /** Whether the gateway holds replies until replicas have confirmed them, which it does in the `durable` profile. */
   readonly holdsReplies: boolean;
+  /** Undefined without a relay. */
+  readonly engine?: 'redis' | 'valkey';
   /** The mount point of the data volume. Empty without a relay. */
   readonly dataDir: string;
   /** The `maxReadStaleness` in milliseconds, or 0. */
@@ -39,6 +41,7 @@ export function readSettings(environment: Environment): GatewaySettings {
       bind: bind === '*' ? undefined : bind,
       runDir: read.path('RUN_DIR'),
       holdsReplies,
+      engine: holdsReplies ? read.oneOf('ENGINE', ['redis', 'valkey'] as const) : undefined,
       dataDir: holdsReplies ? read.path('DATA_DIR') : '',
       maxStaleMs: read.has('MAX_READ_STALENESS_MS') ? read.number('MAX_READ_STALENESS_MS', 1) : 0,
       bufferBytes: holdsReplies ? read.number('RELAY_BUFFER_BYTES', 1) : 0,

@@ -7,8 +7,9 @@ const TICK_MS = 100;
 /** Reads whose check takes longer wait for a confirmation instead. */
 const MAX_CHECK_MS = 250;
 const RETRY_MS = 1000;
-/** Watching the keys slows down writes, so it ends after this time without a read. */
+/** Watching the keys slows down writes, so it ends after this time or this many changes without a read. */
 const IDLE_MS = 10_000;
+const IDLE_CHANGES = 2000;
 /** More checks at a time would save little waiting, and each costs system calls in every pod. */
 const MAX_CHECKS = 2;
 
@@ -52,6 +53,7 @@ export class CleanReads {
   private watch?: Watch;
   private retryAt = -Infinity;
   private isScheduled = false;
+  private changesSinceRead = 0;
 
   /** @param nextTicket returns the ticket of the first batch whose marker has not been sent yet */
   constructor(
@@ -61,6 +63,7 @@ export class CleanReads {
 
   /** Checks a reply that has just arrived, and calls `done` later. Returns false instead if the check cannot succeed. */
   check(keys: readonly string[], access: RelayAccess, done: ReadCallback): boolean {
+    this.changesSinceRead = 0;
     const watch = this.watch ?? this.start(access);
     if (!watch || watch.changed.includeAny(keys)) return false;
     if (watch.unchecked.push({ keys, done }) === 1) this.schedule();
@@ -93,7 +96,10 @@ export class CleanReads {
     this.watch = {
       term,
       required,
-      keys: host.watchKeys((keys) => changed.add(keys, this.nextTicket())),
+      keys: host.watchKeys((keys) => {
+        changed.add(keys, this.nextTicket());
+        this.changesSinceRead += keys?.length ?? 0;
+      }),
       witnesses: peers.map((peer) => host.connectWitness(peer)),
       changed,
       checks: new Set(),
@@ -177,7 +183,7 @@ export class CleanReads {
       if (this.watch !== watch) return;
       const [oldest] = watch.checks;
       if (oldest && host.now() - oldest.since >= MAX_CHECK_MS) this.fail();
-      else if (host.now() - watch.usedAt >= IDLE_MS) this.stop();
+      else if (host.now() - watch.usedAt >= IDLE_MS || this.changesSinceRead > IDLE_CHANGES) this.stop();
       else {
         if (host.maxStaleMs > 0) this.askPeers(watch, () => {});
         this.tick(watch);

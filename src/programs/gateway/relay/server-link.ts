@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
 import type { RelayAccess } from '../../../contract/relay.js';
 import { Connection } from '../../../redis/connection.js';
 import type { Address, Endpoint } from '../../../redis/endpoint.js';
@@ -14,15 +13,10 @@ import {
   type WaitCommand,
   type WaitResult,
 } from '../drive/host.js';
+import { type AckRequester, MARKER, SET_NAME } from './ack-requester.js';
 
 /** How often a link sends a command, so that the server's `timeout` setting does not close it. */
 const KEEP_ALIVE_INTERVAL_MS = 1000;
-/**
- * PUBLISH would cause an endless loop: its message would reach clients that run `PSUBSCRIBE *`, and delivering it would
- * need another confirmation.
- */
-const MARKER = ['SPUBLISH', CONFIRM_CHANNEL, ''];
-const SET_NAME = ['CLIENT', 'SETNAME', 'relay-confirm'];
 const WAITS: Readonly<Record<WaitCommand, readonly string[]>> = {
   WAIT: ['WAIT'],
   WAITAOF: ['WAITAOF', '0'],
@@ -61,6 +55,7 @@ export class ServerLink implements RelayLink {
   constructor(
     path: string,
     private readonly access: RelayAccess,
+    private readonly acks: AckRequester,
   ) {
     this.connection = Connection.open(localEndpoint(path, access), { setup: [['CLIENT', 'NO-EVICT', 'ON'], SET_NAME] });
     // The name is the keep-alive, because a busy server refuses the first attempt to set it.
@@ -96,12 +91,16 @@ export class ServerLink implements RelayLink {
     // Sending the next step now saves a turn of the server's event loop. Its reply decides nothing.
     if (command === 'WAIT' && expectsFsync && this.hasWaitAof && !this.hasTools)
       void connection.send([...WAITS.WAITAOF, ...limits]);
-    void Promise.all([
+    const outcomes = Promise.all([
       waiting,
       // This WAITAOF does not block, so it describes the same replicas as INFO.
       this.hasWaitAof ? connection.send(['WAITAOF', '0', '0', '0']) : undefined,
       connection.send(INFO),
-    ]).then(([waited, counts, info]) => done(waited.kind === 'reply' ? this.resultOf(counts, info) : waited));
+    ]);
+    this.acks.during(outcomes);
+    void outcomes.then(([waited, counts, info]) =>
+      done(waited.kind === 'reply' ? this.resultOf(counts, info) : waited),
+    );
   }
 
   private resultOf(counts: Outcome | undefined, info: Outcome): WaitResult | Failure {
@@ -113,29 +112,6 @@ export class ServerLink implements RelayLink {
     if ('kind' in view) return view;
     this.hasTools = view.replicas.some(({ port }) => port === 0);
     return { ...view, fsynced: { locally: local === 1, replicas: Number(replicas) } };
-  }
-}
-
-/** Makes the server ask its replicas for their offsets, which it does for a blocked `WAIT`. */
-export class AckRequester {
-  private connection?: Connection;
-  private isWaiting = false;
-
-  constructor(private readonly endpoint: () => Endpoint) {}
-
-  request(): void {
-    if (this.isWaiting) return;
-    if (!this.connection || this.connection.state === 'closed')
-      this.connection = Connection.open(this.endpoint(), { setup: [SET_NAME] });
-    this.isWaiting = true;
-    void this.connection.send(MARKER);
-    void this.connection.send(['WAIT', '1', String(RELAY_WAIT_MS)]).then(() => {
-      this.isWaiting = false;
-    });
-  }
-
-  close(): void {
-    this.connection?.close();
   }
 }
 

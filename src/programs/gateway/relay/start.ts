@@ -1,18 +1,20 @@
 import { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
+import type { EngineKind } from '../../../contract/engine/engine.js';
 import type { RelayAccess, RelayEvent } from '../../../contract/relay.js';
 import { ask } from '../../../redis/connection.js';
 import type { Logger } from '../../runtime/log.js';
 import { counter, gauge, type MetricFamily } from '../../runtime/metrics.js';
 import type { RelayPort } from '../drive/host.js';
 import { Relay } from '../drive/relay.js';
+import { AckRequester } from './ack-requester.js';
 import { ServerKeyWatch } from './key-watch.js';
 import { type ListenerOptions, listen } from './listeners.js';
 import { MasterFile } from './master-file.js';
 import type { RelayPorts } from './published-ports.js';
 import { checkReadBuffer } from './read-buffer.js';
 import { RelayReport } from './report.js';
-import { AckRequester, askPeer, countReplicas, localEndpoint, peerEndpoint, ServerLink } from './server-link.js';
+import { askPeer, countReplicas, localEndpoint, peerEndpoint, ServerLink } from './server-link.js';
 import { SESSION_TICK_MS, Session, type SessionServices } from './session.js';
 import { SharedConnections } from './shared-connections.js';
 import { BufferBudget, type SocketOpener } from './wire.js';
@@ -31,6 +33,8 @@ export interface RelaySettings extends ListenerOptions {
   readonly termFile: string;
   /** The directory of the server's append-only files. */
   readonly aofDir: string;
+  /** @default 'redis' */
+  readonly engine?: EngineKind;
   /** See `RelayHost.maxStaleMs`. @default 0 */
   readonly maxStaleMs?: number;
   /** The bytes that the buffered requests and replies of all clients may use. */
@@ -67,13 +71,13 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   };
   const fsyncEvents = new EventEmitter();
   const file = new MasterFile(settings.aofDir, () => fsyncEvents.emit('change'));
-  const acks = new AckRequester(() => localEndpoint(path, access()));
+  const acks = new AckRequester(() => localEndpoint(path, access()), settings.engine === 'valkey');
   const relay = new Relay({
     now: () => performance.now(),
     after: (ms, run) => setTimeout(run, ms).unref(),
     defer: setImmediate,
     access,
-    connect: () => new ServerLink(path, access()),
+    connect: () => new ServerLink(path, access(), acks),
     askPeer: (peer, done) => void askPeer({ host: peer, port: ports.read }, access).then(done),
     file,
     requestAcks: () => acks.request(),
