@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-config-b032be5b
+  name: secure-config-e5055f47
 data:
   launch.sh: |
     #!/bin/sh
@@ -306,7 +306,7 @@ data:
   users.acl: |
     user default off resetpass ~* &* +@all
     user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
-    user gateway &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list
+    user gateway %R~* &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list +latency|histogram
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-77090e6c
-      ConfigMap/secure-agent-f73ec0d8
-      ConfigMap/secure-agent-cb4b73b2
-      ConfigMap/secure-config-b032be5b
-      ConfigMap/secure-gateway-6e2af4f3
+      ConfigMap/secure-agent-e32ad6e3
+      ConfigMap/secure-agent-a16e8c04
+      ConfigMap/secure-agent-63b25d4d
+      ConfigMap/secure-config-e5055f47
+      ConfigMap/secure-gateway-b0eb9602
       ConfigMap/secure-internal-auth-b2f090bc
       ConfigMap/secure-verify-7e9ac08a
       ConfigMap/secure-verify-cfb0f548
       Job.batch/secure-internal-auth-2b5530a2
-      Job.batch/secure-verify-245d5b85
+      Job.batch/secure-verify-48cb3d0e
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1150,6 +1150,10 @@ spec:
               value: /run/redis-sentinel
             - name: HOLDS_REPLIES
               value: "yes"
+            - name: ENGINE
+              value: redis
+            - name: DATA_DIR
+              value: /data
             - name: RELAY_BUFFER_BYTES
               value: "50331648"
             - name: RELAY_CONNECTIONS
@@ -1193,6 +1197,9 @@ spec:
               readOnly: true
             - mountPath: /run/redis-sentinel
               name: run
+              readOnly: true
+            - mountPath: /data
+              name: data
               readOnly: true
         - command:
             - /bin/sh
@@ -1266,15 +1273,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-b032be5b
+                  name: secure-config-e5055f47
               - configMap:
-                  name: secure-agent-77090e6c
+                  name: secure-agent-e32ad6e3
               - configMap:
-                  name: secure-agent-f73ec0d8
+                  name: secure-agent-a16e8c04
               - configMap:
-                  name: secure-agent-cb4b73b2
+                  name: secure-agent-63b25d4d
               - configMap:
-                  name: secure-gateway-6e2af4f3
+                  name: secure-gateway-b0eb9602
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1601,7 +1608,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-245d5b85
+  name: secure-verify-48cb3d0e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1614,7 +1621,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-cbffa684
+        cdk8s-redis-sentinel/verifies: secure-04c31436
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
