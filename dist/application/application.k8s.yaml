@@ -700,7 +700,7 @@ metadata:
       ConfigMap/application-agent-a16e8c04
       ConfigMap/application-agent-63b25d4d
       ConfigMap/application-config-1b416625
-      ConfigMap/application-gateway-b0eb9602
+      ConfigMap/application-gateway-ff8e229c
       ConfigMap/application-internal-auth-b2f090bc
       Job.batch/application-internal-auth-a386b238
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -1180,7 +1180,7 @@ spec:
               - configMap:
                   name: application-agent-63b25d4d
               - configMap:
-                  name: application-gateway-b0eb9602
+                  name: application-gateway-ff8e229c
         - name: internal-auth
           secret:
             defaultMode: 288

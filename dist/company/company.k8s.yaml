@@ -870,13 +870,13 @@ metadata:
       ConfigMap/company-agent-63b25d4d
       ConfigMap/company-auth-b2f090bc
       ConfigMap/company-config-1b416625
-      ConfigMap/company-gateway-b0eb9602
+      ConfigMap/company-gateway-ff8e229c
       ConfigMap/company-internal-auth-b2f090bc
       ConfigMap/company-verify-7e9ac08a
       ConfigMap/company-verify-cfb0f548
       Job.batch/company-auth-bd7d073d
       Job.batch/company-internal-auth-8606f81c
-      Job.batch/company-verify-0a6a1c15
+      Job.batch/company-verify-e0eb14c4
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1384,7 +1384,7 @@ spec:
               - configMap:
                   name: company-agent-63b25d4d
               - configMap:
-                  name: company-gateway-b0eb9602
+                  name: company-gateway-ff8e229c
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1697,7 +1697,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-0a6a1c15
+  name: company-verify-e0eb14c4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1710,7 +1710,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-5655759f
+        cdk8s-redis-sentinel/verifies: company-13e8b639
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -719,12 +719,12 @@ metadata:
       ConfigMap/development-agent-a16e8c04
       ConfigMap/development-agent-63b25d4d
       ConfigMap/development-config-afa35214
-      ConfigMap/development-gateway-b0eb9602
+      ConfigMap/development-gateway-ff8e229c
       ConfigMap/development-internal-auth-b2f090bc
       ConfigMap/development-verify-7e9ac08a
       ConfigMap/development-verify-cfb0f548
       Job.batch/development-internal-auth-befa4f38
-      Job.batch/development-verify-15372ee2
+      Job.batch/development-verify-dcce36cc
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1204,7 +1204,7 @@ spec:
               - configMap:
                   name: development-agent-63b25d4d
               - configMap:
-                  name: development-gateway-b0eb9602
+                  name: development-gateway-ff8e229c
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1509,7 +1509,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-15372ee2
+  name: development-verify-dcce36cc
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1522,7 +1522,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-119b02a9
+        cdk8s-redis-sentinel/verifies: development-2ba790be
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

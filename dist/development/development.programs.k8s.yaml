@@ -2417,7 +2417,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-gateway-b0eb9602
+  name: development-gateway-ff8e229c
 data:
   gateway.cjs: |
     "use strict";var G=require("node:path");var ut=26381;var pt=6380,z=6381;var ht=8385;var ft="relay.json",mt="term",X="relay.term",yt="redis.sock",gt="/drain",vt="/heartbeat";var bt=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var Rt=require("node:path"),St="appendonlydir",Et="appendonly.aof.manifest",bs=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function At(i){if(!i.endsWith(
@@ -2445,61 +2445,61 @@ data:
     i.end(t.endsWith(`
     `)?t:`${t}
     `)}function Pt(i){return{status:i===void 0?200:503,body:i??"ok"}}function Bt(i){return{status:200,body:i,contentType:"text/plain; version=0.0.4; charset=utf-8"}}function Q(i,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:i,...t})}
-    `)}}function E(i,e,t){return{name:i,type:"gauge",help:e,samples:typeof t=="number"?[[{},t]]:t??[]}}function A(i,e,t){return{...E(i,e,t),type:"counter"}}var Z=class{buckets;count=0;sum=0;constructor(e){
+    `)}}function A(i,e,t){return{name:i,type:"gauge",help:e,samples:typeof t=="number"?[[{},t]]:t??[]}}function T(i,e,t){return{...A(i,e,t),type:"counter"}}var Z=class{buckets;count=0;sum=0;constructor(e){
     this.buckets=e.map(t=>({bound:t,count:0}))}observe(e){this.count++,this.sum+=e;for(let t of this.buckets)e<=t.bound&&t.count++}family(e,t){let n=[...this.buckets.
     map(({bound:s,count:r})=>[{le:String(s)},r,"_bucket"]),[{le:"+Inf"},this.count,"_bucket"],[{},this.sum,"_sum"],[{},this.count,"_count"]];return{name:e,type:"his\
     togram",help:t,samples:n}}};function Ft(i,e){return`${e.filter(({samples:n})=>n.length>0).flatMap(({name:n,type:s,help:r,samples:o})=>[`# HELP ${i}${n} ${r}`,`#\
      TYPE ${i}${n} ${s}`,...o.map(([a,c,d=""])=>`${i}${n}${d}${Ls(a)} ${c}`)]).join(`
     `)}
     `}function Ls(i){let e=Object.entries(i).map(([t,n])=>`${t}="${Ps(n)}"`);return e.length===0?"":`{${e.join(",")}}`}function Ps(i){return i.replace(/\\/g,"\\\\").replace(
-    /"/g,'\\"').replace(/\n/g,"\\n")}var Fe=require("node:fs"),De=require("node:path");var Bs="/etc/redis-sentinel/internal-auth",po=`${Bs}/password`,Fs="/etc/redis-sentinel/auth",ho=`${Fs}/password`,Ds="/etc/redis-sentinel/sentinel-auth",fo=`${Ds}\
-    /password`;var Be="/etc/redis-sentinel/program",mo=`${Be}/backup.cjs`,yo=`${Be}/mover.cjs`,go=`${Be}/bridge.cjs`;var Dt="certificate",$s="/run/redis-sentinel-exporter",vo=`${$s}/passwords.json`,$t="sentinel.sock";var ee={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function Us(i){let e;return()=>{let t=(0,Fe.readFileSync)((0,De.join)(i,Dt),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,Fe.readFileSync)((0,De.join)(i,t,
+    /"/g,'\\"').replace(/\n/g,"\\n")}var Fe=require("node:fs"),De=require("node:path");var Bs="/etc/redis-sentinel/internal-auth",ho=`${Bs}/password`,Fs="/etc/redis-sentinel/auth",fo=`${Fs}/password`,Ds="/etc/redis-sentinel/sentinel-auth",mo=`${Ds}\
+    /password`;var Be="/etc/redis-sentinel/program",yo=`${Be}/backup.cjs`,go=`${Be}/mover.cjs`,vo=`${Be}/bridge.cjs`;var Dt="certificate",$s="/run/redis-sentinel-exporter",bo=`${$s}/passwords.json`,$t="sentinel.sock";var ee={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function Us(i){let e;return()=>{let t=(0,Fe.readFileSync)((0,De.join)(i,Dt),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,Fe.readFileSync)((0,De.join)(i,t,
     s),"utf8");return e={folder:t,files:{cert:n(ee.cert),key:n(ee.key),ca:n(ee.ca)}},e.files}}function te(i,e){return{certificate:Us(e),requiresClientCertificate:i.
-    clients==="required",acceptsPlainText:i.transition!==void 0}}var on=require("node:path");var Ut=require("node:fs"),Ht=require("node:net"),Wt=require("node:path");function $e(i){return i.replace(/\.$/,"")}function Yt(i){try{let[e=[],t=[]]=(0,Ut.readFileSync)(
-    Hs(i),"utf8").split(`
-    `).map(s=>s.split(" ").filter(r=>(0,Ht.isIP)(r)!==0));return e.length===i.servers.length&&t.length===i.sentinels.length?{servers:e,sentinels:t}:void 0}catch{return}}
-    function Hs({runDir:i}){return(0,Wt.join)(i,"located")}function Vt(i,e){let t=(n,s)=>n.map((r,o)=>[$e(r),s[o]]);return new Map([...t(i.servers,e.servers),...t(i.
-    sentinels,e.sentinels)])}var rn=require("node:events"),re=require("node:net");function Kt(i,e){let t=i+3*e;return{sentinel:t,server:t+1,read:t+2}}var Ue={replyBytes:67108864,lineBytes:65536,depth:16},m=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},jt=32,Ws=64*1024,Ys={"+":i=>i,"-":i=>({
-    error:i}),":":js,"(":i=>i,",":qs,"#":i=>i==="t"?1:0,_:()=>null},Vs=["$","!","="],Ks={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},qt=13,Gt=10,ne=class{constructor(e,t=Ue,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    clients==="required",acceptsPlainText:i.transition!==void 0}}var on=require("node:path");var Ut=require("node:fs"),Wt=require("node:net"),Ht=require("node:path");function $e(i){return i.replace(/\.$/,"")}function Yt(i){try{let[e=[],t=[]]=(0,Ut.readFileSync)(
+    Ws(i),"utf8").split(`
+    `).map(s=>s.split(" ").filter(r=>(0,Wt.isIP)(r)!==0));return e.length===i.servers.length&&t.length===i.sentinels.length?{servers:e,sentinels:t}:void 0}catch{return}}
+    function Ws({runDir:i}){return(0,Ht.join)(i,"located")}function Vt(i,e){let t=(n,s)=>n.map((r,o)=>[$e(r),s[o]]);return new Map([...t(i.servers,e.servers),...t(i.
+    sentinels,e.sentinels)])}var rn=require("node:events"),re=require("node:net");function qt(i,e){let t=i+3*e;return{sentinel:t,server:t+1,read:t+2}}var Ue={replyBytes:67108864,lineBytes:65536,depth:16},y=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Kt=32,Hs=64*1024,Ys={"+":i=>i,"-":i=>({
+    error:i}),":":Ks,"(":i=>i,",":js,"#":i=>i==="t"?1:0,_:()=>null},Vs=["$","!","="],qs={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},jt=13,Gt=10,ne=class{constructor(e,t=Ue,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let t=0;for(;t<e.length;)t=this.bulk?this.takeBulk(e,t,this.bulk):this.takeLine(e,t)}takeLine(e,t){let n=e.indexOf(
-    Gt,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new m(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
-    0)&&this.hold(e,t,s),n<0)return s;let[r,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||r[a-2]!==qt)throw new m("a line does not end in CR LF");let c=String.
+    Gt,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new y(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
+    0)&&this.hold(e,t,s),n<0)return s;let[r,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||r[a-2]!==jt)throw new y("a line does not end in CR LF");let c=String.
     fromCharCode(r[o]),d=r.toString("utf8",o+1,a-2);return this.release(),this.parseLine(c,d),s}takeBulk(e,t,{type:n,length:s}){let r=Math.min(e.length,t+s+2-this.held),
-    o=this.held===0&&r-t===s+2;if(o||this.hold(e,t,r),!o&&this.held<s+2)return r;let[a,c]=o?[e,t]:[this.buffer,0];if(a[c+s]!==qt||a[c+s+1]!==Gt)throw new m("a bulk \
+    o=this.held===0&&r-t===s+2;if(o||this.hold(e,t,r),!o&&this.held<s+2)return r;let[a,c]=o?[e,t]:[this.buffer,0];if(a[c+s]!==jt||a[c+s+1]!==Gt)throw new y("a bulk \
     string is longer than its declared length");let d=a.toString(this.encoding,c,c+s);return this.release(),this.bulk=void 0,this.add(n==="!"?{error:d}:n==="="?d.slice(
-    4):d),r}parseLine(e,t){let n=Ys[e]?.(t),s=Ks[e];if(n!==void 0)this.add(n);else if(Vs.includes(e))this.startBulk(e,zt(t));else if(s)this.startList(s.kind,s.per*zt(
-    t));else throw new m(`${JSON.stringify((e+t).slice(0,40))} is not a Redis reply`)}startBulk(e,t){t<0?this.add(null):(this.count(t+2),this.bulk={type:e,length:t})}startList(e,t){
-    if(3*t>this.limits.replyBytes)throw new m(`a list of ${t} elements`);if(this.open.length>=this.limits.depth)throw new m(`lists nested more than ${this.limits.depth}\
-     deep`);if(e==="push"&&this.open.length>0)throw new m("a push message inside a reply");t<0?this.add(null):(this.count(jt),this.open.push({kind:e,items:[],left:t}),
-    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(jt),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
+    4):d),r}parseLine(e,t){let n=Ys[e]?.(t),s=qs[e];if(n!==void 0)this.add(n);else if(Vs.includes(e))this.startBulk(e,zt(t));else if(s)this.startList(s.kind,s.per*zt(
+    t));else throw new y(`${JSON.stringify((e+t).slice(0,40))} is not a Redis reply`)}startBulk(e,t){t<0?this.add(null):(this.count(t+2),this.bulk={type:e,length:t})}startList(e,t){
+    if(3*t>this.limits.replyBytes)throw new y(`a list of ${t} elements`);if(this.open.length>=this.limits.depth)throw new y(`lists nested more than ${this.limits.depth}\
+     deep`);if(e==="push"&&this.open.length>0)throw new y("a push message inside a reply");t<0?this.add(null):(this.count(Kt),this.open.push({kind:e,items:[],left:t}),
+    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(Kt),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
     at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let t=this.open.at(-1);t?(t.items.push(e.items),t.left--):this.finish(e.
-    items,e.kind==="push")}}finish(e,t){this.replyBytes=0,this.emit(e,t)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new m(`a reply \
+    items,e.kind==="push")}}finish(e,t){this.replyBytes=0,this.emit(e,t)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new y(`a reply \
     of over ${this.limits.replyBytes} bytes`)}hold(e,t,n){let s=this.held+n-t;if(s>this.buffer.length){let r=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.
-    buffer.copy(r,0,0,this.held),this.buffer=r}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>Ws&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function js(i){if(!/^[+-]?\d{1,20}$/.test(i))throw new m(`'${i.slice(0,40)}' is not an integer`);let e=Number(i);return Number.isSafeInteger(e)?e:i}function qs(i){
-    return/^[+-]?inf$/.test(i)?i.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(i)}function zt(i){if(!/^(-1|\d{1,15})$/.test(i))throw new m(
+    buffer.copy(r,0,0,this.held),this.buffer=r}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>Hs&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function Ks(i){if(!/^[+-]?\d{1,20}$/.test(i))throw new y(`'${i.slice(0,40)}' is not an integer`);let e=Number(i);return Number.isSafeInteger(e)?e:i}function js(i){
+    return/^[+-]?inf$/.test(i)?i.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(i)}function zt(i){if(!/^(-1|\d{1,15})$/.test(i))throw new y(
     `'${i.slice(0,40)}' is not a length`);return Number(i)}var Xt="$=!",Gs="+-:_,#(",Jt={"*":1,"~":1,">":1,"%":2},zs=/^(-1|\d{1,9})$/,Xs=4,se=class{constructor(e){this.rewrite=e}rewrite;input="";position=0;missingValues=1;strings=[];get bufferedBytes(){
     return this.input.length}push(e){this.input+=e;let t="";for(;this.readValue();)this.missingValues===0&&(t+=this.takeReply());return t}readValue(){let{input:e,position:t}=this,
     n=e.indexOf(`\r
     `,t);if(n<0)return!1;let s=e.charAt(t),r=Gs.includes(s)?-1:Js(e.slice(t,n)),o=n+2;if(Xt.includes(s)&&r>=0){if(e.length<o+r+2)return!1;let a=e.slice(o,o+r),c=s===
     "="?a.slice(0,Xs):"";o+=r+2,this.strings.push({start:t,end:o,type:s,format:c,value:a.slice(c.length)})}return this.missingValues+=(Jt[s]??0)*Math.max(r,0)-1,this.
-    position=o,!0}takeReply(){let{input:e,position:t,strings:n}=this,s=this.rewrite(n.map(({value:a})=>a)),r="",o=0;for(let[a,{start:c,end:d,type:l,format:p,value:f}]of n.
-    entries()){if(s[a]===f)continue;let b=p+s[a];r+=`${e.slice(o,c)}${l}${b.length}\r
-    ${b}\r
+    position=o,!0}takeReply(){let{input:e,position:t,strings:n}=this,s=this.rewrite(n.map(({value:a})=>a)),r="",o=0;for(let[a,{start:c,end:d,type:l,format:u,value:h}]of n.
+    entries()){if(s[a]===h)continue;let m=u+s[a];r+=`${e.slice(o,c)}${l}${m.length}\r
+    ${m}\r
     `,o=d}return this.input=e.slice(t),this.position=0,this.missingValues=1,this.strings=[],r+e.slice(o,t)}};function Js(i){let[e,t]=[i.charAt(0),i.slice(1)];if((Xt.
-    includes(e)||e in Jt)&&zs.test(t))return Number(t);throw new m(`${JSON.stringify(i.slice(0,40))} is not RESP`)}var Qs=/^[\w.:-]*[.:][\w.:-]*$/,Zs=253,ei=/^\d{1,5}$/,
+    includes(e)||e in Jt)&&zs.test(t))return Number(t);throw new y(`${JSON.stringify(i.slice(0,40))} is not RESP`)}var Qs=/^[\w.:-]*[.:][\w.:-]*$/,Zs=253,ei=/^\d{1,5}$/,
     ti=/^((?:master|primary)\d+:name=[^,\n]*,status=\w+,address=)([^,\n]+):(\d+)(?=,)/gm;function Qt(i,e){let t=[...i],[n=""]=i;return n==="message"||n==="pmessage"?
     t[i.length-1]=si(i.at(-2),i.at(-1)??"",e):i.length===1&&n.startsWith("# ")?t[0]=n.replace(ti,(s,r,o,a)=>{let c=e({host:o,port:Number(a)},"master");return`${r}${c.
-    host}:${c.port}`}):i.length===2?T(t,0,1,"master",e):ni(t,e),t}function ni(i,e){for(let t=0;t<i.length;t+=2){if(i[t]==="master-host"&&i[t+2]==="master-port"&&T(i,
-    t+1,t+3,"master",e),i[t]!=="name"||i[t+2]!=="ip"||i[t+4]!=="port")continue;let n=Zt(i[i.indexOf("flags",t+6)+1]?.split(",")??[]),s=n&&T(i,t+3,t+5,n,e);s&&n==="r\
-    eplica"&&(i[t+1]=Ie(s))}}function si(i,e,t){let n=e.split(" ");if(i==="+switch-master")return T(n,1,2,"master",t),T(n,3,4,"master",t),n.join(" ");let s=Zt(n.slice(
-    0,1)),r=s&&T(n,2,3,s,t);return r&&s==="replica"&&(n[1]=Ie(r)),n[4]==="@"&&T(n,6,7,"master",t),n.join(" ")}function Zt(i){return i.includes("master")||i.includes(
-    "primary")?"master":i.includes("slave")||i.includes("replica")?"replica":i.includes("sentinel")?"sentinel":void 0}function T(i,e,t,n,s){let[r="",o=""]=[i[e],i[t]];
+    host}:${c.port}`}):i.length===2?_(t,0,1,"master",e):ni(t,e),t}function ni(i,e){for(let t=0;t<i.length;t+=2){if(i[t]==="master-host"&&i[t+2]==="master-port"&&_(i,
+    t+1,t+3,"master",e),i[t]!=="name"||i[t+2]!=="ip"||i[t+4]!=="port")continue;let n=Zt(i[i.indexOf("flags",t+6)+1]?.split(",")??[]),s=n&&_(i,t+3,t+5,n,e);s&&n==="r\
+    eplica"&&(i[t+1]=Ie(s))}}function si(i,e,t){let n=e.split(" ");if(i==="+switch-master")return _(n,1,2,"master",t),_(n,3,4,"master",t),n.join(" ");let s=Zt(n.slice(
+    0,1)),r=s&&_(n,2,3,s,t);return r&&s==="replica"&&(n[1]=Ie(r)),n[4]==="@"&&_(n,6,7,"master",t),n.join(" ")}function Zt(i){return i.includes("master")||i.includes(
+    "primary")?"master":i.includes("slave")||i.includes("replica")?"replica":i.includes("sentinel")?"sentinel":void 0}function _(i,e,t,n,s){let[r="",o=""]=[i[e],i[t]];
     if(r.length>Zs||!Qs.test(r)||!ei.test(o))return;let a=s({host:r,port:Number(o)},n);return i[e]=a.host,i[t]=String(a.port),a}var ii={master:6379,replica:z,sentinel:26379},
     Ye=({host:i},e)=>({host:i,port:ii[e]});function en(i,e){let t=new Map([...Vt(i,e)].map(([n,s])=>[s,n]));return({host:n,port:s},r)=>Ye({host:t.get(n)??n,port:s},
-    r)}function tn(i,e){return(t,n)=>{let s=e.map(({servers:l,sentinels:p})=>n==="sentinel"?p:l),r=Math.max(...s.map(l=>l.findIndex(p=>$e(p)===t.host)));if(r<0)return t;
-    let{sentinel:o,server:a,read:c}=Kt(i.firstPort,r),d={sentinel:o,master:a,replica:i.hasReadPorts?c:a};return{host:i.host,port:d[n]}}}var nn=require("node:tls"),O=class{constructor(e,t,n){this.options=e;this.handshakeTimeoutMs=t;this.onSecure=n}options;handshakeTimeoutMs;onSecure;current;accept(e){
+    r)}function tn(i,e){return(t,n)=>{let s=e.map(({servers:l,sentinels:u})=>n==="sentinel"?u:l),r=Math.max(...s.map(l=>l.findIndex(u=>$e(u)===t.host)));if(r<0)return t;
+    let{sentinel:o,server:a,read:c}=qt(i.firstPort,r),d={sentinel:o,master:a,replica:i.hasReadPorts?c:a};return{host:i.host,port:d[n]}}}var nn=require("node:tls"),O=class{constructor(e,t,n){this.options=e;this.handshakeTimeoutMs=t;this.onSecure=n}options;handshakeTimeoutMs;onSecure;current;accept(e){
     let t=this.options.certificate();this.current?.certificate!==t&&(this.current={certificate:t,server:this.serverFor(t)}),this.current.server.emit("connection",e)}serverFor(e){
     let{requiresClientCertificate:t}=this.options,s={...{...e,minVersion:"TLSv1.2"},requestCert:t,rejectUnauthorized:!0,handshakeTimeout:this.handshakeTimeoutMs};return(0,nn.createServer)(
     s,this.onSecure).on("tlsClientError",(o,a)=>a.destroy())}};var ri=1e4,oi=50,ai=511,ci=3e5,sn=8*1024*1024,di=22,ie=class{constructor(e){this.options=e;let t={allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:ci};
@@ -2519,25 +2519,25 @@ data:
     e),!(this.bufferedBytes<=sn)){for(let t of this.sessions)this.measure(t);for(let t of[...this.sessions].sort((n,s)=>s.bufferedBytes-n.bufferedBytes)){if(this.bufferedBytes<=
     sn)return;this.countLimit("buffer-limit"),this.end(t)}}}measure(e){let t=e.client.writableLength+e.sentinel.writableLength+e.rewriter.bufferedBytes;this.bufferedBytes+=
     t-e.bufferedBytes,e.bufferedBytes=t}end(e){this.sessions.delete(e)&&(this.bufferedBytes-=e.bufferedBytes,e.client.destroy(),e.sentinel.destroy())}};var li=1e3;async function an(i,e=Q("gateway")){let{front:t,bind:n,runDir:s,holdsReplies:r}=i,o=new Map;if(!t)return o;let{external:a,members:c}=t,d={host:n,sentinel:{
-    path:(0,on.join)(s,$t)},tls:i.tls&&te(i.tls,s)},l=()=>{let f=Yt({...c,runDir:s});if(!f)throw new Error("The agent has not yet resolved the addresses of the memb\
-    ers.");return f},p=(f,b,k,B)=>{let F=ui(e,f,k);o.set(f,new ie({...d,port:b,maxConnections:k,addressMap:B,onLimit:F}))};return r&&p("internal",26379,t.maxConnections,
-    f=>f&&i.tls?.transition?en(c,l()):Ye),a&&p("external",ut,a.maxConnections,()=>tn({...a,hasReadPorts:r},[c,l()])),await Promise.all([...o.values()].map(f=>f.listen())),
+    path:(0,on.join)(s,$t)},tls:i.tls&&te(i.tls,s)},l=()=>{let h=Yt({...c,runDir:s});if(!h)throw new Error("The agent has not yet resolved the addresses of the memb\
+    ers.");return h},u=(h,m,R,B)=>{let F=ui(e,h,R);o.set(h,new ie({...d,port:m,maxConnections:R,addressMap:B,onLimit:F}))};return r&&u("internal",26379,t.maxConnections,
+    h=>h&&i.tls?.transition?en(c,l()):Ye),a&&u("external",ut,a.maxConnections,()=>tn({...a,hasReadPorts:r},[c,l()])),await Promise.all([...o.values()].map(h=>h.listen())),
     o}function ui(i,e,t){let n={"connection-limit":`Refused an ${e} client of Sentinel, because ${t} are connected. Raise the memory in resources.gateway and resour\
     ces.sentinel.`,"buffer-limit":`Closed an ${e} client of Sentinel, because its unread data has filled the buffers.`},s=new Map;return r=>{let o=performance.now();
     o-(s.get(r)??-1/0)<li||(s.set(r,o),i({event:`sentinel-${r}`,message:n[r]}))}}function cn(i){return[...i.values()].reduce((e,{dropped:t})=>e+t["connection-limit"],
     0)}function dn(i){let e=[...i].map(([n,s])=>[{clients:n},s.connections]),t=[...i].flatMap(([n,s])=>Object.entries(s.dropped).map(([r,o])=>[{clients:n,reason:r},
-    o]));return[E("front_connections","Open client connections to Sentinel through the front (the gateway's Sentinel proxy).",e),A("front_dropped_connections_total",
+    o]));return[A("front_connections","Open client connections to Sentinel through the front (the gateway's Sentinel proxy).",e),T("front_dropped_connections_total",
     "Client connections that the front (the gateway's Sentinel proxy) has closed, by reason.",t)]}var ds=require("node:events"),ot=require("node:fs");function M(i){let e=0;for(let s of i){e+=16;for(let r of s)e+=16+Buffer.byteLength(r)}let t=Buffer.allocUnsafe(e),n=0;for(let s of i){n+=t.write(`*${s.length}\r
     `,n,"latin1");for(let r of s)n+=t.write(`$${Buffer.byteLength(r)}\r
     `,n,"latin1"),n+=typeof r=="string"?t.write(r,n):r.copy(t,n),n+=t.write(`\r
     `,n,"latin1")}return t.subarray(0,n)}function ln(i){return`*${i.length}\r
     ${i.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}function R(i){return Array.isArray(i)}function un(i){let e=i.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||i.startsWith(
+    `).join("")}`}function S(i){return Array.isArray(i)}function un(i){let e=i.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||i.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function pn(i){return i.kind!=="silent"?i.message:i.message??`n\
     o reply within ${Math.round(i.afterMs)} ms`}var D=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
-    timeout=setTimeout(t,Math.min(e,this.ms))}};var hn=["subscribe","psubscribe","ssubscribe"],pi=["message","pmessage","smessage"],hi=["CLIENT","REPLY","SKIP"],fi=1e3,mi=1e4,y=class i{constructor(e,t){this.endpoint=
+    timeout=setTimeout(t,Math.min(e,this.ms))}};var hn=["subscribe","psubscribe","ssubscribe"],pi=["message","pmessage","smessage"],hi=["CLIENT","REPLY","SKIP"],fi=1e3,mi=1e4,g=class i{constructor(e,t){this.endpoint=
     e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new ne((n,s)=>this.receive(n,s),t.
     limits,t.encoding),this.socket=Le(e,n=>this.take(n)),this.socket.on("error",n=>this.end(Ot(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
     ed",message:"the connection was closed"})),t.idleTimeoutMs&&this.closeWhenIdle(t.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
@@ -2554,42 +2554,43 @@ data:
     let s=performance.now(),r=hn.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:r};if(n!==void 0){let a=()=>Ve(o,{kind:"silent",
     afterMs:performance.now()-s});o.timer=new D(n,a)}this.pending.push(o),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
     !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(yi)?e.map(ln).join(""):M(e)),this.
-    outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(t){if(!(t instanceof m))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.
-    ended)return;let n=R(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&hn.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(R(e)&&(t||this.subscribed&&pi.includes(String(n)))){this.options.onPush?.(e);return}let r=gi(e);s&&2*++this.replied>=this.pending.length&&(this.
+    outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(t){if(!(t instanceof y))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.
+    ended)return;let n=S(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&hn.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(S(e)&&(t||this.subscribed&&pi.includes(String(n)))){this.options.onPush?.(e);return}let r=gi(e);s&&2*++this.replied>=this.pending.length&&(this.
     pending.splice(0,this.replied),this.replied=0),s?Ve(s,r):r.kind!=="reply"?this.end(r):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
     if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Ve(t,e);this.settleReady(e),this.
-    settleClosed(e)}}};async function fn(i,e,t=1e3,n){let s=Math.min(i.connectTimeoutMs??t,t),r=y.open({...i,connectTimeoutMs:s},{limits:n}),o=await r.send(e,t);return r.
+    settleClosed(e)}}};async function fn(i,e,t=1e3,n){let s=Math.min(i.connectTimeoutMs??t,t),r=g.open({...i,connectTimeoutMs:s},{limits:n}),o=await r.send(e,t);return r.
     close(),o}function yi(i){return i.every(e=>typeof e=="string")}function Ve(i,e){let{settle:t,timer:n}=i;i.settle=void 0,i.timer=void 0,n?.stop(),t?.(e)}function gi(i){
-    return typeof i!="object"||i===null||R(i)?{kind:"reply",reply:i}:{kind:un(i.error),message:i.error}}var oe=class{generations=[];bytes=0;add(e,t){let n=e?.reduce((r,{length:o})=>r+o+64,0)??1/0;if(!e||this.bytes+n>2097152){this.generations=[{ticket:t,keys:void 0,
+    return typeof i!="object"||i===null||S(i)?{kind:"reply",reply:i}:{kind:un(i.error),message:i.error}}var oe=class{generations=[];bytes=0;add(e,t){let n=e?.reduce((r,{length:o})=>r+o+64,0)??1/0;if(!e||this.bytes+n>2097152){this.generations=[{ticket:t,keys:void 0,
     bytes:0}],this.bytes=0;return}this.generations.at(-1)?.ticket!==t&&this.generations.push({ticket:t,keys:new Set,bytes:0});let s=this.generations.at(-1);if(s.keys){
     for(let r of e)s.keys.add(r);s.bytes+=n,this.bytes+=n}}confirm(e){let{generations:t}=this;for(;t[0]&&t[0].ticket<=e;)this.bytes-=t.shift().bytes}includeAny(e){for(let{
-    keys:t}of this.generations)for(let n of e)if(t?.has(n)??!0)return!0;return!1}};function mn(i,e){return i.offset>e}function Ke(i,e){return e===void 0||e!==i}function yn({replicas:i,fsynced:e},{peers:t,required:n},s,r,o){let a=i.filter(p=>p.
-    state==="online"&&mn(p,s)),c=a.filter(({port:p})=>p!==0),d=t.filter(p=>c.some(({host:f})=>f===p)).length;if(d<n)return["WAIT",a.length+n-d];if(!r||!e)return;let l=n+
+    keys:t}of this.generations)for(let n of e)if(t?.has(n)??!0)return!0;return!1}};function mn(i,e){return i.offset>e}function qe(i,e){return e===void 0||e!==i}function yn({replicas:i,fsynced:e},{peers:t,required:n},s,r,o){let a=i.filter(u=>u.
+    state==="online"&&mn(u,s)),c=a.filter(({port:u})=>u!==0),d=t.filter(u=>c.some(({host:h})=>h===u)).length;if(d<n)return["WAIT",a.length+n-d];if(!r||!e)return;let l=n+
     c.length-d;return e.replicas<l?["WAITAOF",l]:e.locally||o?void 0:["FSYNC",0]}function gn(i,e,t){return i.filter(n=>n===e).length>=t}function vn({previous:i},e,t){
-    return i?.replicationId===e&&mn(i,t)}var bn=100,vi=250,Rn=1e3,bi=1e4,Ri=2e3,Si=2,ae=class{constructor(e,t){this.host=e;this.nextTicket=t}host;nextTicket;watch;retryAt=-1/0;isScheduled=!1;changesSinceRead=0;check(e,t,n){
+    return i?.replicationId===e&&mn(i,t)}var bn=100,vi=250,bi=10,Rn=1e3,Ri=1e4,Si=2e3,Ei=2,ae=class{constructor(e,t){this.host=e;this.nextTicket=t}host;nextTicket;watch;retryAt=-1/0;isScheduled=!1;changesSinceRead=0;check(e,t,n){
     this.changesSinceRead=0;let s=this.watch??this.start(t);return!s||s.changed.includeAny(e)?!1:(s.unchecked.push({keys:e,done:n})===1&&this.schedule(),!0)}confirmed(e){
     this.watch?.changed.confirm(e)}stop(){let{watch:e}=this;if(e){this.watch=void 0;for(let t of[e.keys,...e.witnesses])t.close();for(let{done:t}of[...[...e.checks].
     flatMap(({reads:n})=>n),...e.unchecked])t(!1)}}start({peers:e,required:t}){let{host:n}=this,s=n.now();if(s<this.retryAt)return;this.retryAt=s+Rn;let r=n.term();
     if(r===void 0)return;let o=new oe;return this.watch={term:r,required:t,keys:n.watchKeys(a=>{o.add(a,this.nextTicket()),this.changesSinceRead+=a?.length??0}),witnesses:e.
     map(a=>n.connectWitness(a)),changed:o,checks:new Set,unchecked:[],witnessedAt:-1/0,usedAt:s},this.tick(this.watch),this.watch}schedule(){this.isScheduled||(this.
-    isScheduled=!0,this.host.defer(()=>{this.isScheduled=!1;let{watch:e}=this;e&&e.unchecked.length>0&&e.checks.size<Si&&this.run(e)}))}run(e){let{host:t}=this,n={reads:e.
+    isScheduled=!0,this.host.defer(()=>{this.isScheduled=!1;let{watch:e}=this;e&&e.unchecked.length>0&&e.checks.size<Ei&&this.run(e)}))}run(e){let{host:t}=this,n={reads:e.
     unchecked.splice(0),since:t.now()},s=()=>t.now()-e.witnessedAt<t.maxStaleMs,r=()=>t.term()===e.term,o=!s(),a=o?2:1,c=d=>{if(this.watch===e)if(!d)this.fail();else{
-    if(--a>0)return;!o&&!s()?([o,a]=[!0,1],this.askPeers(e,c)):this.finish(e,n)}};e.usedAt=n.since,e.checks.add(n),e.keys.sync(d=>c(d&&r())),o&&this.askPeers(e,c)}askPeers(e,t){
-    let{witnesses:n,term:s,required:r}=e,o=this.host.now(),a=[],c=!1;for(let d of n)d.ask(l=>{c||(a.push(l),c=gn(a,s,r),c&&(e.witnessedAt=Math.max(e.witnessedAt,o)),
-    (c||a.length===n.length)&&t(c))})}finish(e,t){let n=0;e.checks.delete(t);for(let{keys:s,done:r}of t.reads){let o=!e.changed.includeAny(s);o&&n++,r(o)}this.host.
-    report.readClean(n),e.unchecked.length>0&&this.schedule()}fail(){this.retryAt=this.host.now()+Rn,this.stop()}tick(e){let{host:t}=this;t.after(Math.min(bn,t.maxStaleMs/
-    2||bn),()=>{if(this.watch!==e)return;let[n]=e.checks;n&&t.now()-n.since>=vi?this.fail():t.now()-e.usedAt>=bi||this.changesSinceRead>Ri?this.stop():(t.maxStaleMs>
-    0&&this.askPeers(e,()=>{}),this.tick(e))})}};var ce=class{constructor(e){this.host=e}host;markerWaits=[];fsyncMs=0;isOpen=!0;delayed=[];awaited=1/0;observeMarker(e){let{markerWaits:t}=this;t.push(Math.min(
+    if(--a>0)return;!o&&!s()?([o,a]=[!0,1],this.askPeers(e,c)):this.finish(e,n)}};e.usedAt=n.since,e.checks.add(n),e.keys.sync(d=>c(d&&r())),o&&this.askPeers(e,c)}askPeers(e,t,n=e.
+    required){let{witnesses:s,term:r,required:o}=e,a=this.host.now(),c=[],d=[...s],l=!1,u=()=>{if(!l&&this.watch===e)for(let m of d.splice(0))h(m)},h=m=>m.ask(R=>{l||
+    (c.push(R),R===r&&s.unshift(...s.splice(s.indexOf(m),1)),l=gn(c,r,o),l&&(e.witnessedAt=Math.max(e.witnessedAt,a)),l||c.length===s.length?t(l):R!==r&&u())});for(let m of d.
+    splice(0,n))h(m);d.length>0&&this.host.after(bi,u)}finish(e,t){let n=0;e.checks.delete(t);for(let{keys:s,done:r}of t.reads){let o=!e.changed.includeAny(s);o&&n++,
+    r(o)}this.host.report.readClean(n),e.unchecked.length>0&&this.schedule()}fail(){this.retryAt=this.host.now()+Rn,this.stop()}tick(e){let{host:t}=this;t.after(Math.
+    min(bn,t.maxStaleMs/2||bn),()=>{if(this.watch!==e)return;let[n]=e.checks;n&&t.now()-n.since>=vi?this.fail():t.now()-e.usedAt>=Ri||this.changesSinceRead>Si?this.
+    stop():(this.askPeers(e,()=>{},1/0),this.tick(e))})}};var ce=class{constructor(e){this.host=e}host;markerWaits=[];fsyncMs=0;isOpen=!0;delayed=[];awaited=1/0;observeMarker(e){let{markerWaits:t}=this;t.push(Math.min(
     e,250))>16&&t.shift();let n=t.filter(s=>s>=2).sort((s,r)=>r-s);this.fsyncMs=n[7]??0}close(){this.isOpen=this.fsyncMs===0&&this.delayed.length===0}submit(e,t){let{
     delayed:n}=this;this.isOpen||!t()?e():n.push(e)>=this.awaited?this.startGroup():n.length===1&&this.startWithin(Math.min(5*this.fsyncMs,250))}released(e){e===0||
     this.fsyncMs===0?this.startGroup():(this.awaited=(this.awaited===1/0?this.delayed.length:this.awaited)+e,this.startWithin(.4*this.fsyncMs))}startGroup(){let{delayed:e}=this;
     this.delayed=[],this.isOpen=!0,this.awaited=1/0;for(let t of e)t()}startWithin(e){let{delayed:t}=this;this.host.after(Math.round(e),()=>this.delayed===t&&this.startGroup())}};var de=class{constructor(e){this.host=e}host;asked=new Set;states=new Map;ask(e,t,n){let{states:s}=this;for(let r of e)this.asked.has(r)||(this.asked.add(r),this.
-    host.askPeer(r,o=>{this.asked.delete(r),s.set(r,Ei(o,t)),typeof o=="object"&&o.role==="master"&&o.replicationId!==t.replicationId&&n(r,o)}))}reset(){(this.states.
-    size>0||this.asked.size>0)&&(this.states=new Map)}haveMajority(e,...t){return 2*e.filter(s=>t.includes(this.states.get(s)??"here")).length>e.length+1}};function Ei(i,{
-    replicationId:e}){return i==="down"?"down":typeof i=="string"||i.linkUp&&i.replicationId!==e?"away":"here"}var le=3e4,Sn=250,Ai=10,Ti=25,En=1e3,_i=2,wi=.8,An="NOREPLICAS Not enough good replicas to confirm a reply.",xi="READONLY You can't write against a read only re\
-    plica. This port serves only the master's clients.",ki="MASTERDOWN This server is not the master, and is not connected to one.",Tn="the server's role or replica\
+    host.askPeer(r,o=>{this.asked.delete(r),s.set(r,Ai(o,t)),typeof o=="object"&&o.role==="master"&&o.replicationId!==t.replicationId&&n(r,o)}))}reset(){(this.states.
+    size>0||this.asked.size>0)&&(this.states=new Map)}haveMajority(e,...t){return 2*e.filter(s=>t.includes(this.states.get(s)??"here")).length>e.length+1}};function Ai(i,{
+    replicationId:e}){return i==="down"?"down":typeof i=="string"||i.linkUp&&i.replicationId!==e?"away":"here"}var le=3e4,Sn=250,Ti=10,_i=25,En=1e3,wi=2,xi=.8,An="NOREPLICAS Not enough good replicas to confirm a reply.",ki="READONLY You can't write against a read only re\
+    plica. This port serves only the master's clients.",Oi="MASTERDOWN This server is not the master, and is not connected to one.",Tn="the server's role or replica\
     tion ID has changed",ue=class{constructor(e){this.host=e;this.groups=new ce(e),this.peers=new de(e),this.reads=new ae(e,()=>this.openBatch?.ticket??this.lastTicket+
     1)}host;sessions=new Set;tenure;access={peers:[],required:1/0,timeoutMs:0};batches=[];openBatch;orphans;confirmation;link;spareLink;nextMarker;confirmedVersion;writesInARow=0;groups;reads;isScheduled=!1;isWatching=!1;awaitsReply=!1;lacksReplicas=!1;lastTicket=0;peers;drains=[];suspension;get waitedMs(){
     let[e]=this.batches;return e?this.host.now()-e.since:0}prepare(){this.link?.isClosed!==!1&&this.collect()}accept(e){this.collect().clients.push(e)}submit(e,t){this.
@@ -2606,29 +2607,29 @@ data:
     t)):this.waitForMajority(e,this.mark(e,this.tenure))}markAhead(){let{tenure:e,openBatch:t,nextMarker:n}=this;e?.role!=="master"||!t?.replies.length||n?.isPublished===
     !1||(this.spareLink?.isClosed!==!1&&(this.spareLink=this.host.connect()),this.nextMarker=this.mark(this.spareLink,e))}mark(e,t){let n=this.host.now(),s={batch:this.
     batches.at(-1),offset:1/0,isPublished:!1};this.openBatch=void 0;let r=o=>{this.nextMarker===s&&(this.nextMarker=void 0),this.confirmation===s&&this.retryOrFail(
-    o)};return e.info(o=>{"kind"in o?r(o):_n(t,o)?(s.offset=o.offset,s.fileVersion=o.fileVersion,s.batch.offset??=o.offset,s.fileSize=o.fileSize,Ke(this.confirmedVersion,
+    o)};return e.info(o=>{"kind"in o?r(o):_n(t,o)?(s.offset=o.offset,s.fileVersion=o.fileVersion,s.batch.offset??=o.offset,s.fileSize=o.fileSize,qe(this.confirmedVersion,
     o.fileVersion)&&this.flush(s,this.host.now()-n)):this.tenure===t&&this.endTenure("role-changed",Tn)},!0),e.publish(o=>{s.isPublished=!o,o?r(o):this.openBatch&&this.
     schedule()}),s}flush(e,t){e.flush="running",e.batch.replies.length>0&&this.groups.close(),this.host.file.flush(e.fileSize,(n,s)=>{e.flush=n?"done":"failed",this.
-    groups.observeMarker(Math.max(t,s)),this.confirmation===e&&(e.afterFlush?e.afterFlush():s>=wi&&this.host.requestAcks())})}waitForMajority(e,t){let{access:n}=this,
-    s=()=>Ke(this.confirmedVersion,t.fileVersion),r=(o,a)=>{let c=l=>{let p=yn(l,n,t.offset,s(),t.flush==="done");if(p?.[0]==="FSYNC"&&t.flush===void 0&&this.flush(
-    t,0),p?.[0]==="FSYNC"&&t.flush==="running"){t.afterFlush=()=>c(l);return}if(!p)return this.writesInARow=s()?this.writesInARow+1:0,this.confirmedVersion=t.fileVersion,
-    this.reads.confirmed(t.batch.ticket),this.release(l,this.batches.indexOf(t.batch)+1);this.lacksReplicas=Oi(l,n)<n.required,r(...p)},d=t.offset===1/0?this.writesInARow>=
-    _i:s();e.wait(o,a,this.ifSameTenure(t,c),d)};this.confirmation=t,r("WAIT",n.required),this.markAhead()}ifSameTenure(e,t){return n=>{this.confirmation===e&&("kin\
+    groups.observeMarker(Math.max(t,s)),this.confirmation===e&&(e.afterFlush?e.afterFlush():s>=xi&&this.host.requestAcks())})}waitForMajority(e,t){let{access:n}=this,
+    s=()=>qe(this.confirmedVersion,t.fileVersion),r=(o,a)=>{let c=l=>{let u=yn(l,n,t.offset,s(),t.flush==="done");if(u?.[0]==="FSYNC"&&t.flush===void 0&&this.flush(
+    t,0),u?.[0]==="FSYNC"&&t.flush==="running"){t.afterFlush=()=>c(l);return}if(!u)return this.writesInARow=s()?this.writesInARow+1:0,this.confirmedVersion=t.fileVersion,
+    this.reads.confirmed(t.batch.ticket),this.release(l,this.batches.indexOf(t.batch)+1);this.lacksReplicas=Mi(l,n)<n.required,r(...u)},d=t.offset===1/0?this.writesInARow>=
+    wi:s();e.wait(o,a,this.ifSameTenure(t,c),d)};this.confirmation=t,r("WAIT",n.required),this.markAhead()}ifSameTenure(e,t){return n=>{this.confirmation===e&&("kin\
     d"in n?this.retryOrFail(n):!this.tenure||_n(this.tenure,n)?t(n):this.endTenure("role-changed",Tn))}}checkRole(e,t){this.tenure??=e,e.role==="master"?this.confirmAgain():
     e.linkUp?this.release(e,t):this.fail("server-unavailable","this replica is not connected to a master")}confirmAgain(){this.confirmation=void 0,this.schedule()}release(e,t){
     let n=this.batches.splice(0,t);this.peers.reset(),this.lacksReplicas=!1,e.role==="master"?(this.host.report.confirmed((this.host.now()-n[0].since)/1e3),this.releaseOrphans(
-    e)):this.suspension&&this.suspend(0),this.groups.isOpen||this.groups.released(je(n).size);for(let{replies:s,clients:r,ticket:o}of n){for(let{release:a}of s)a(o);
+    e)):this.suspension&&this.suspend(0),this.groups.isOpen||this.groups.released(Ke(n).size);for(let{replies:s,clients:r,ticket:o}of n){for(let{release:a}of s)a(o);
     for(let a of r)this.admit(a,e);s.length>0&&this.drains.length>0&&this.suspension&&this.collect()}this.confirmAgain()}admit(e,{role:t}){if(e.port==="master"&&t!==
-    "master"){this.refuse([e],"not-master","a client connected to the master-only port, but this server is a replica",xi);return}let n=e.admit();n&&(this.sessions.add(
+    "master"){this.refuse([e],"not-master","a client connected to the master-only port, but this server is a replica",ki);return}let n=e.admit();n&&(this.sessions.add(
     n),this.suspension&&n.suspend(!0),n.start())}refuse(e,t,n,s){for(let r of e)r.refuse(s);this.host.report.closed(t,e.length,n)}takeClients(){return this.batches.
     flatMap(({clients:e})=>e.splice(0))}retryOrFail(e){let{tenure:t}=this;if(e.kind==="busy"||e.kind==="silent"){if(t)for(let s of this.takeClients())this.admit(s,t)}else if(e.
     kind==="refused"&&!e.isNotListening&&t?.role==="master")this.refuse(this.takeClients(),"server-unavailable",e.message);else{this.fail("server-unavailable",pn(e));
-    return}let n={};this.confirmation=n,this.host.after(Ai,()=>this.confirmation===n&&this.confirmAgain())}fail(e,t){this.endTenure(e,t),this.refuse(this.takeClients(),
-    e,t,e==="unconfirmed"?An:ki),this.batches=[],this.openBatch=void 0}endTenure(e,t){let{tenure:n,host:s}=this;this.reads.stop(),s.file.reset();let r=this.batches.
-    map(d=>({...d,replies:d.replies.splice(0)})),o=e==="unconfirmed"?[]:wn(r,()=>!0),a=je(o),c=d=>s.report.closed(e,d.filter(l=>l.close()).length,t);if(c([...this.sessions].
+    return}let n={};this.confirmation=n,this.host.after(Ti,()=>this.confirmation===n&&this.confirmAgain())}fail(e,t){this.endTenure(e,t),this.refuse(this.takeClients(),
+    e,t,e==="unconfirmed"?An:Oi),this.batches=[],this.openBatch=void 0}endTenure(e,t){let{tenure:n,host:s}=this;this.reads.stop(),s.file.reset();let r=this.batches.
+    map(d=>({...d,replies:d.replies.splice(0)})),o=e==="unconfirmed"?[]:wn(r,()=>!0),a=Ke(o),c=d=>s.report.closed(e,d.filter(l=>l.close()).length,t);if(c([...this.sessions].
     filter(d=>!a.has(d))),this.sessions.clear(),this.groups.startGroup(),this.awaitsReply=!1,this.tenure=void 0,this.peers.reset(),this.lacksReplicas=!1,this.link?.
     close(),this.spareLink?.close(),this.nextMarker=void 0,this.confirmAgain(),!(!n||a.size===0)){for(let d of a)d.suspend(!0);this.orphans?.close(),this.orphans={tenure:n,
-    batches:o,close:()=>{this.orphans=void 0,c([...a])}},this.pollForOrphans(this.orphans,s.now()+this.access.timeoutMs)}}pollForOrphans(e,t){this.host.after(Ti,()=>{
+    batches:o,close:()=>{this.orphans=void 0,c([...a])}},this.pollForOrphans(this.orphans,s.now()+this.access.timeoutMs)}}pollForOrphans(e,t){this.host.after(_i,()=>{
     this.orphans===e&&this.host.now()>=t&&e.close(),this.orphans===e&&(this.findNewMaster(e.tenure),this.collect(),this.pollForOrphans(e,t))})}findNewMaster(e){this.
     peers.ask(this.access.peers,e,(t,n)=>{this.tenure===e&&this.fail("role-changed",`${t} has become the master`),this.orphans?.tenure===e&&this.releaseOrphans(n)})}releaseOrphans(e){
     if(!this.orphans)return;let{tenure:t,batches:n,close:s}=this.orphans,r=wn(n,o=>vn(e,t.replicationId,o));for(let{replies:o,ticket:a}of r)for(let{release:c}of o)c(
@@ -2637,87 +2638,87 @@ data:
      server stalled for ${le} ms`),this.watch()}))}watchMaster(e,t){let{peers:n,timeoutMs:s}=this.access;if(t>=Sn&&this.findNewMaster(e),t<s)return;if(this.peers.haveMajority(
     n,"away")){this.fail("unconfirmed",`this master has been cut off from most servers for ${s} ms`);return}this.lacksReplicas&&this.refuseReads(e);let r=this.batches.
     find(({replies:o})=>o.length>0)?.since??1/0;this.host.now()-r>=le&&this.peers.haveMajority(n,"away","down")&&this.fail("unconfirmed",`most servers have been dow\
-    n for ${le} ms`)}refuseReads(e){let t=je(this.batches),n=new Set([...t].filter(r=>r.refuseReads(An)));for(let r of this.batches)r.replies=r.replies.filter(({session:o})=>!n.
+    n for ${le} ms`)}refuseReads(e){let t=Ke(this.batches),n=new Set([...t].filter(r=>r.refuseReads(An)));for(let r of this.batches)r.replies=r.replies.filter(({session:o})=>!n.
     has(o));for(let r of this.takeClients())this.admit(r,e);let s=[this.batches[0],this.openBatch,this.nextMarker?.batch,this.confirmation?.batch];this.batches=this.
     batches.filter(r=>r.replies.length>0||s.includes(r))}finishDrain(){this.suspension&&this.suspend(En);for(let e of this.drains.splice(0))e()}suspend(e){let t=e>0?
-    {}:void 0;this.suspension=t;for(let n of this.sessions)n.suspend(e>0);t&&this.host.after(e,()=>this.suspension===t&&this.suspend(0))}};function je(i){return new Set(
-    i.flatMap(({replies:e})=>e.map(({session:t})=>t)))}function Oi({replicas:i},{peers:e}){return i.filter(({host:t,state:n})=>n==="online"&&e.includes(t)).length}function _n(i,e){
-    return i.role===e.role&&i.replicationId===e.replicationId}function wn(i,e){return i.slice(0,i.map(({offset:t})=>t!==void 0&&e(t)).lastIndexOf(!0)+1)}var xn="redis-sentinel:",fa=`${xn}agent:mark`,kn=`${xn}agent:confirm`;var $=["SPUBLISH",kn,""],he=["CLIENT","SETNAME","relay-confirm"],Mi=2,Ci=40,pe=class{constructor(e,t){this.endpoint=e;this.usesNagle=t}endpoint;usesNagle;connection;isBusy=!1;request(){
-    this.usesNagle||this.send($,["WAIT","1",String(50)])}during(e){if(!this.usesNagle)return;let t=performance.now()+Ci,n=setInterval(()=>performance.now()<t?this.send(
-    $):s(),Mi),s=()=>clearInterval(n);e.then(s)}close(){this.connection?.close()}send(...e){this.isBusy||((!this.connection||this.connection.state==="closed")&&(this.
-    connection=y.open(this.endpoint(),{setup:[he]})),this.isBusy=!0,Promise.all(e.map(t=>this.connection?.send(t))).then(()=>{this.isBusy=!1}))}};var Ni=2**20,Ii=[["HELLO","3","SETNAME","relay-keys"],["CLIENT","NO-EVICT","ON"],["CLIENT","TRACKING","ON","BCAST"]],Li=["LATENCY","HISTOGRAM","swapdb","client|\
-    tracking"],fe=class{constructor(e,t){this.changed=t;let n=y.open(e,{encoding:"latin1",limits:{...Ue,replyBytes:Ni},onPush:([,s=null])=>t(R(s)?s:void 0)});this.connection=
-    n,Promise.all(Ii.map(s=>n.send(s))).then(s=>{s.some(({kind:r})=>r!=="reply")&&n.close(),this.syncWaiting()})}changed;connection;statistics;isSyncing=!0;waiting=[];sync(e){
+    {}:void 0;this.suspension=t;for(let n of this.sessions)n.suspend(e>0);t&&this.host.after(e,()=>this.suspension===t&&this.suspend(0))}};function Ke(i){return new Set(
+    i.flatMap(({replies:e})=>e.map(({session:t})=>t)))}function Mi({replicas:i},{peers:e}){return i.filter(({host:t,state:n})=>n==="online"&&e.includes(t)).length}function _n(i,e){
+    return i.role===e.role&&i.replicationId===e.replicationId}function wn(i,e){return i.slice(0,i.map(({offset:t})=>t!==void 0&&e(t)).lastIndexOf(!0)+1)}var xn="redis-sentinel:",ma=`${xn}agent:mark`,kn=`${xn}agent:confirm`;var $=["SPUBLISH",kn,""],he=["CLIENT","SETNAME","relay-confirm"],Ci=2,Ni=40,pe=class{constructor(e,t){this.endpoint=e;this.usesNagle=t}endpoint;usesNagle;connection;isBusy=!1;request(){
+    this.usesNagle||this.send($,["WAIT","1",String(50)])}during(e){if(!this.usesNagle)return;let t=performance.now()+Ni,n=setInterval(()=>performance.now()<t?this.send(
+    $):s(),Ci),s=()=>clearInterval(n);e.then(s)}close(){this.connection?.close()}send(...e){this.isBusy||((!this.connection||this.connection.state==="closed")&&(this.
+    connection=g.open(this.endpoint(),{setup:[he]})),this.isBusy=!0,Promise.all(e.map(t=>this.connection?.send(t))).then(()=>{this.isBusy=!1}))}};var Ii=2**20,Li=[["HELLO","3","SETNAME","relay-keys"],["CLIENT","NO-EVICT","ON"],["CLIENT","TRACKING","ON","BCAST"]],Pi=["LATENCY","HISTOGRAM","swapdb","client|\
+    tracking"],fe=class{constructor(e,t){this.changed=t;let n=g.open(e,{encoding:"latin1",limits:{...Ue,replyBytes:Ii},onPush:([,s=null])=>t(S(s)?s:void 0)});this.connection=
+    n,Promise.all(Li.map(s=>n.send(s))).then(s=>{s.some(({kind:r})=>r!=="reply")&&n.close(),this.syncWaiting()})}changed;connection;statistics;isSyncing=!0;waiting=[];sync(e){
     this.waiting.push(e),this.isSyncing||this.syncWaiting()}close(){this.connection.close()}syncWaiting(){let e=this.waiting.splice(0);this.isSyncing=e.length>0,this.
-    isSyncing&&this.connection.send(Li).then(t=>{let n=t.kind==="reply"?String(t.reply):"";n!==this.statistics&&this.changed(),this.statistics=n,this.syncWaiting();
+    isSyncing&&this.connection.send(Pi).then(t=>{let n=t.kind==="reply"?String(t.reply):"";n!==this.statistics&&this.changed(),this.statistics=n,this.syncWaiting();
     for(let s of e)s(n.includes("client|tracking"))})}};var Cn=require("node:events"),Nn=require("node:net");var U=require("node:events"),C=require("node:net"),Ge=require("node:tls");function ze(i){return i instanceof Ge.TLSSocket?-1:Reflect.get(i,"_handle").fd}function On(i){
     return i instanceof Ge.TLSSocket?Reflect.get(i,"_parent"):i}function Xe(i,e){let t={handle:Reflect.get(i,"_handle"),onread:e,allowHalfOpen:!0};return Reflect.set(
     i,"_handle",null),new C.Socket(t).once("close",()=>i.destroy())}async function Mn(i){let e=(0,C.createServer)({pauseOnConnect:!0}).listen(0,i);await(0,U.once)(e,
-    "listening");let t=(0,C.connect)(e.address().port,i).end("?"),[[n]]=await Promise.all([(0,U.once)(e,"connection"),(0,U.once)(t,"finish")]);try{await Pi(n)}catch(s){
-    throw new Error(`The relay cannot run on Node.js ${process.version}: ${s.message}. Use the default Node.js image.`)}finally{t.destroy(),e.close()}}async function Pi(i){
+    "listening");let t=(0,C.connect)(e.address().port,i).end("?"),[[n]]=await Promise.all([(0,U.once)(e,"connection"),(0,U.once)(t,"finish")]);try{await Bi(n)}catch(s){
+    throw new Error(`The relay cannot run on Node.js ${process.version}: ${s.message}. Use the default Node.js image.`)}finally{t.destroy(),e.close()}}async function Bi(i){
     let e=Buffer.alloc(1),t=Xe(i,{buffer:e,callback:()=>!0});if(t.pending)throw new Error("a connection cannot be moved to another socket");if(!(ze(t)>=0))throw new Error(
-    "a connection has no file descriptor");if(await(0,U.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var Bi=6e4,In=1e4,Fi=500,Di=22;async function Ln(i,{host:e,maxConnections:t,tls:n},s){let r=n&&new O(n,In,d=>s(()=>d)),o=d=>{try{r?.accept(d)}catch{d.destroy()}},
-    c=(0,Nn.createServer)({...{pauseOnConnect:!0,allowHalfOpen:!0,noDelay:!0},keepAlive:!0,keepAliveInitialDelay:Bi},d=>{d.on("error",()=>{}),n?n.acceptsPlainText?$i(
-    d,l=>l===Di?o(d):s(()=>d)):o(d):s(l=>Xe(d,l))});return c.maxConnections=t+Fi,await(0,Cn.once)(c.listen({host:e,port:i,backlog:c.maxConnections}),"listening"),c.
-    on("error",()=>{})}function $i(i,e){let t=setTimeout(()=>i.destroy(),In).unref();i.once("readable",()=>{clearTimeout(t);let n=i.read();if(n===null)return void i.
-    destroy();i.unshift(n),e(n[0])})}var v=require("node:fs"),me=require("node:path"),Pn=require("node:util");var Ui=250,Hi=1e4,Wi=500,Yi=(0,Pn.promisify)(v.fdatasync),ye=class{constructor(e,t){this.folder=e;this.changed=t}folder;changed;requests=[];isRunning=!1;flushed=new Map;hasFlushed=!1;hasFailed=!1;pausedUntil=-1/0;get replacesServerFsync(){
+    "a connection has no file descriptor");if(await(0,U.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var Fi=6e4,In=1e4,Di=500,$i=22;async function Ln(i,{host:e,maxConnections:t,tls:n},s){let r=n&&new O(n,In,d=>s(()=>d)),o=d=>{try{r?.accept(d)}catch{d.destroy()}},
+    c=(0,Nn.createServer)({...{pauseOnConnect:!0,allowHalfOpen:!0,noDelay:!0},keepAlive:!0,keepAliveInitialDelay:Fi},d=>{d.on("error",()=>{}),n?n.acceptsPlainText?Ui(
+    d,l=>l===$i?o(d):s(()=>d)):o(d):s(l=>Xe(d,l))});return c.maxConnections=t+Di,await(0,Cn.once)(c.listen({host:e,port:i,backlog:c.maxConnections}),"listening"),c.
+    on("error",()=>{})}function Ui(i,e){let t=setTimeout(()=>i.destroy(),In).unref();i.once("readable",()=>{clearTimeout(t);let n=i.read();if(n===null)return void i.
+    destroy();i.unshift(n),e(n[0])})}var b=require("node:fs"),me=require("node:path"),Pn=require("node:util");var Wi=250,Hi=1e4,Yi=500,Vi=(0,Pn.promisify)(b.fdatasync),ye=class{constructor(e,t){this.folder=e;this.changed=t}folder;changed;requests=[];isRunning=!1;flushed=new Map;hasFlushed=!1;hasFailed=!1;pausedUntil=-1/0;get replacesServerFsync(){
     return this.hasFlushed&&!this.hasFailed&&performance.now()>=this.pausedUntil}pause(e){let t=this.replacesServerFsync;this.pausedUntil=Math.max(this.pausedUntil,
     performance.now()+e),t&&this.changed()}flush(e,t){this.requests.push({size:e,done:t}),this.isRunning||this.run()}reset(){this.flushed=new Map,this.hasFlushed=!1,
     this.hasFailed=!1,this.changed()}async run(){for(this.isRunning=!0;this.requests.length>0;){let e=this.requests.splice(0),t=performance.now(),n=setTimeout(()=>this.
-    pause(1/0),Ui).unref(),s=await this.flushFiles().catch(()=>{}),r=a=>!this.hasFailed&&!!a&&!!s&&s.increments+(a.includesBase?s.base:0)>=a.bytes,o=performance.now()-
+    pause(1/0),Wi).unref(),s=await this.flushFiles().catch(()=>{}),r=a=>!this.hasFailed&&!!a&&!!s&&s.increments+(a.includesBase?s.base:0)>=a.bytes,o=performance.now()-
     t;clearTimeout(n),this.pausedUntil===1/0&&(this.pausedUntil=performance.now()+Hi),e.every(({size:a})=>r(a))?this.hasFlushed||(this.hasFlushed=!0,this.changed()):
-    this.pause(Wi);for(let{size:a,done:c}of e)c(r(a),o)}this.isRunning=!1}async flushFiles(){let{folder:e,flushed:t}=this,n=At((0,v.readFileSync)((0,me.join)(e,Et),
-    "utf8"));if(!n)return;let s=n.base?(0,v.statSync)((0,me.join)(e,n.base)).size:0,r=0;for(let o of t.keys())n.increments.includes(o)||t.delete(o);for(let o of n.increments){
-    let a=(0,v.openSync)((0,me.join)(e,o),"r");try{let{ino:c,size:d}=(0,v.fstatSync)(a),l=`${c} ${d}`;t.get(o)!==l&&await Yi(a).catch(this.fail),t.set(o,l),r+=d}finally{
-    (0,v.closeSync)(a)}}return{base:s,increments:r}}fail=()=>{this.hasFailed=!0,this.changed()}};var Vi=1e3,ge=class{constructor(e){this.log=e}log;latency=new Z([25e-5,5e-4,.001,.0025,.005,.01,.025,.1,.5,2.5]);closedCounts=new Map;loggedAt=new Map;cleanReads=0;readClean(e){
+    this.pause(Yi);for(let{size:a,done:c}of e)c(r(a),o)}this.isRunning=!1}async flushFiles(){let{folder:e,flushed:t}=this,n=At((0,b.readFileSync)((0,me.join)(e,Et),
+    "utf8"));if(!n)return;let s=n.base?(0,b.statSync)((0,me.join)(e,n.base)).size:0,r=0;for(let o of t.keys())n.increments.includes(o)||t.delete(o);for(let o of n.increments){
+    let a=(0,b.openSync)((0,me.join)(e,o),"r");try{let{ino:c,size:d}=(0,b.fstatSync)(a),l=`${c} ${d}`;t.get(o)!==l&&await Vi(a).catch(this.fail),t.set(o,l),r+=d}finally{
+    (0,b.closeSync)(a)}}return{base:s,increments:r}}fail=()=>{this.hasFailed=!0,this.changed()}};var qi=1e3,ge=class{constructor(e){this.log=e}log;latency=new Z([25e-5,5e-4,.001,.0025,.005,.01,.025,.1,.5,2.5]);closedCounts=new Map;loggedAt=new Map;cleanReads=0;readClean(e){
     this.cleanReads+=e}confirmed(e){this.latency.observe(e)}closed(e,t,n){if(t===0)return;this.closedCounts.set(e,(this.closedCounts.get(e)??0)+t);let s=performance.
-    now();s-(this.loggedAt.get(e)??-1/0)<Vi||(this.loggedAt.set(e,s),this.log({event:"connections-closed",reason:e,message:`Closed client connections (${t}): ${n}.`}))}get refused(){
+    now();s-(this.loggedAt.get(e)??-1/0)<qi||(this.loggedAt.set(e,s),this.log({event:"connections-closed",reason:e,message:`Closed client connections (${t}): ${n}.`}))}get refused(){
     return this.closedCounts.get("connection-limit")??0}get metrics(){return[this.latency.family("relay_confirmation_seconds","Time that replies waited for the repl\
-    icas to confirm them (the longest wait in each batch)."),A("relay_clean_reads_total","Replies to reads that waited for no fsync.",this.cleanReads),A("relay_clos\
-    ed_connections_total","Client connections that the relay closed, by reason.",bt.map(e=>[{reason:e},this.closedCounts.get(e)??0]))]}};var Dn=require("node:fs"),$n=require("node:path");var Ki=1e3,Bn={WAIT:["WAIT"],WAITAOF:["WAITAOF","0"],FSYNC:["WAITAOF","1"]},W=["INFO","replication"],ji=[...W,"persistence","cpu"],qi=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
-    Fn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,Gi=/^aof_current_size:(\d+).*?^aof_base_size:(\d+).*?^aof_buffer_length:(\d+)/ms,zi=new RegExp(["rd\
+    icas to confirm them (the longest wait in each batch)."),T("relay_clean_reads_total","Replies to reads that waited for no fsync.",this.cleanReads),T("relay_clos\
+    ed_connections_total","Client connections that the relay closed, by reason.",bt.map(e=>[{reason:e},this.closedCounts.get(e)??0]))]}};var Dn=require("node:fs"),$n=require("node:path");var Ki=1e3,Bn={WAIT:["WAIT"],WAITAOF:["WAITAOF","0"],FSYNC:["WAITAOF","1"]},H=["INFO","replication"],ji=[...H,"persistence","cpu"],Gi=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
+    Fn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,zi=/^aof_current_size:(\d+).*?^aof_base_size:(\d+).*?^aof_buffer_length:(\d+)/ms,Xi=new RegExp(["rd\
     b_changes_since_last_save:(\\d+)","rdb_last_save_time:(\\d+)","aof_enabled:1","aof_rewrite_in_progress:0","aof_rewrite_scheduled:0","aof_rewrites:(\\d+)","aof_c\
     urrent_size:(\\d+)","aof_buffer_length:(\\d+)","used_cpu_sys_children:(\\S+)","used_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),ve=class{constructor(e,t,n){
-    this.access=t;this.acks=n;this.connection=y.open(N(e,t),{setup:[["CLIENT","NO-EVICT","ON"],he]});let s=setInterval(()=>{this.connection.send(he)},Ki).unref();this.
+    this.access=t;this.acks=n;this.connection=g.open(N(e,t),{setup:[["CLIENT","NO-EVICT","ON"],he]});let s=setInterval(()=>{this.connection.send(he)},Ki).unref();this.
     connection.closed.then(()=>clearInterval(s))}access;acks;connection;hasWaitAof=!0;hasTools=!0;get isClosed(){return this.connection.state==="closed"}close(){this.
-    connection.close()}info(e,t){this.connection.send(t?ji:W).then(n=>e(H(n,this.access)))}publish(e){this.connection.send($).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){
+    connection.close()}info(e,t){this.connection.send(t?ji:H).then(n=>e(W(n,this.access)))}publish(e){this.connection.send($).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){
     let{connection:r}=this,o=[String(t),String(50)],a=r.send([...Bn[e],...o]);e==="WAIT"&&s&&this.hasWaitAof&&!this.hasTools&&r.send([...Bn.WAITAOF,...o]);let c=Promise.
-    all([a,this.hasWaitAof?r.send(["WAITAOF","0","0","0"]):void 0,r.send(W)]);this.acks.during(c),c.then(([d,l,p])=>n(d.kind==="reply"?this.resultOf(l,p):d))}resultOf(e,t){
-    if(e?.kind==="error"&&e.message.startsWith("ERR unknown command")&&(this.hasWaitAof=!1),!e||!this.hasWaitAof)return H(t,this.access);if(e.kind!=="reply")return e;
-    let[n,s]=R(e.reply)?e.reply:[],r=H(t,this.access);return"kind"in r?r:(this.hasTools=r.replicas.some(({port:o})=>o===0),{...r,fsynced:{locally:n===1,replicas:Number(
-    s)}})}};async function Un(i,e){let t;try{let n=e(),{timeoutMs:s}=n;t=y.open(Je(i,n));let r=H(await t.send(W,s),n);if("kind"in r)return r.kind==="silent"?"silent":
-    "down";if(r.role!=="master")return r;let[o,a]=await Promise.all([["ECHO",""],W].map(d=>t?.send(d,s))),c=o?.kind==="reply"&&a?H(a,n):void 0;return c&&!("kind"in c)?
-    c:"unconfirmed"}catch{return"down"}finally{t?.close()}}async function Hn(i,e,t,n){let s;n.addEventListener("abort",()=>s?.close());try{let r=e();if(s=y.open(N(i,
+    all([a,this.hasWaitAof?r.send(["WAITAOF","0","0","0"]):void 0,r.send(H)]);this.acks.during(c),c.then(([d,l,u])=>n(d.kind==="reply"?this.resultOf(l,u):d))}resultOf(e,t){
+    if(e?.kind==="error"&&e.message.startsWith("ERR unknown command")&&(this.hasWaitAof=!1),!e||!this.hasWaitAof)return W(t,this.access);if(e.kind!=="reply")return e;
+    let[n,s]=S(e.reply)?e.reply:[],r=W(t,this.access);return"kind"in r?r:(this.hasTools=r.replicas.some(({port:o})=>o===0),{...r,fsynced:{locally:n===1,replicas:Number(
+    s)}})}};async function Un(i,e){let t;try{let n=e(),{timeoutMs:s}=n;t=g.open(Je(i,n));let r=W(await t.send(H,s),n);if("kind"in r)return r.kind==="silent"?"silent":
+    "down";if(r.role!=="master")return r;let[o,a]=await Promise.all([["ECHO",""],H].map(d=>t?.send(d,s))),c=o?.kind==="reply"&&a?W(a,n):void 0;return c&&!("kind"in c)?
+    c:"unconfirmed"}catch{return"down"}finally{t?.close()}}async function Wn(i,e,t,n){let s;n.addEventListener("abort",()=>s?.close());try{let r=e();if(s=g.open(N(i,
     r)),(await s.send($)).kind!=="reply")return 0;let o=await s.send(t),a=o.kind==="reply"?Number([o.reply].flat().at(-1)):0;return a>=r.peers.length?1/0:a}catch{return 0}finally{
     s?.close()}}function N(i,e){let{user:t,password:n,timeoutMs:s}=e??{};return{host:i,port:0,path:i,user:t,password:n,connectTimeoutMs:s}}function Je(i,{user:e,password:t,
     tlsDir:n,timeoutMs:s}){let r={...i,user:e,password:t,connectTimeoutMs:s};if(n===void 0)return r;let o=a=>(0,Dn.readFileSync)((0,$n.join)(n,a));return{...r,tls:{
-    cert:o("tls.crt"),key:o("tls.key"),ca:o("ca.crt")}}}function H(i,{aliases:e}){if(i.kind!=="reply")return i;let t=String(i.reply),[,n,s="",r,o="",a,c]=qi.exec(t)??
-    [];return r?{role:n==="slave"?"replica":"master",replicationId:r,offset:Number(a),previous:{replicationId:o,offset:Number(c)-1},fileVersion:Qi(t),fileSize:Ji(t),
-    linkUp:s.includes("master_link_status:up"),replicas:Xi(s,e)}:{kind:"error",message:"INFO has no replication section"}}function Xi(i,e){let t=[];for(let n=Fn.exec(
-    i);n;n=Fn.exec(i)){let[,s="",r,o="",a]=n;t.push({host:e?.[s]??s,port:Number(r),state:o,offset:Number(a)})}return t}function Ji(i){let[,e,t,n]=Gi.exec(i)??[];return e===
-    void 0?void 0:{bytes:Number(e)+Number(n),includesBase:t!=="0"}}function Qi(i){let e=zi.exec(i);if(!e)return;let[,t,n,s,r,o,a,c]=e;return`${Number(r)+Number(o)} ${s}\
+    cert:o("tls.crt"),key:o("tls.key"),ca:o("ca.crt")}}}function W(i,{aliases:e}){if(i.kind!=="reply")return i;let t=String(i.reply),[,n,s="",r,o="",a,c]=Gi.exec(t)??
+    [];return r?{role:n==="slave"?"replica":"master",replicationId:r,offset:Number(a),previous:{replicationId:o,offset:Number(c)-1},fileVersion:Zi(t),fileSize:Qi(t),
+    linkUp:s.includes("master_link_status:up"),replicas:Ji(s,e)}:{kind:"error",message:"INFO has no replication section"}}function Ji(i,e){let t=[];for(let n=Fn.exec(
+    i);n;n=Fn.exec(i)){let[,s="",r,o="",a]=n;t.push({host:e?.[s]??s,port:Number(r),state:o,offset:Number(a)})}return t}function Qi(i){let[,e,t,n]=zi.exec(i)??[];return e===
+    void 0?void 0:{bytes:Number(e)+Number(n),includesBase:t!=="0"}}function Zi(i){let e=Xi.exec(i);if(!e)return;let[,t,n,s,r,o,a,c]=e;return`${Number(r)+Number(o)} ${s}\
      ${t} ${n} ${a} ${c}`}var cs=require("node:net");var Y=Number.MAX_SAFE_INTEGER,be=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];released=0;get isEmpty(){return this.entries.
     length===0}add(e){let{bytes:t,ticket:n}=e,{entries:s}=this;if(n===0&&this.isEmpty){this.client.write(t);return}if(n!==0&&n!==Y)for(let r=s.length-1;s[r]?.ticket===
     Y;r--)s[r].ticket=n;s.push(e),this.bytes+=t.length,this.budget.used+=t.length}release(e){let{entries:t}=this;this.released=Math.max(this.released,e);let n=0;for(;n<
-    t.length&&t[n].ticket<=this.released;)n++;if(n===0)return;let s=n===1?t.shift().bytes:Buffer.concat(t.splice(0,n).map(Zi));this.bytes-=s.length,this.budget.used-=
+    t.length&&t[n].ticket<=this.released;)n++;if(n===0)return;let s=n===1?t.shift().bytes:Buffer.concat(t.splice(0,n).map(er));this.bytes-=s.length,this.budget.used-=
     s.length,this.client.write(s)}refuseReads(e){let{entries:t}=this;if(t.some(({ticket:n,reads:s})=>n!==0&&s===0))return!1;this.clear();for(let{bytes:n,ticket:s,reads:r}of t)
-    this.client.write(s===0?n:Qe(e,r));return!0}clear(){this.budget.used-=this.bytes,this.bytes=0,this.entries=[]}},Zi=({bytes:i})=>i;function Qe(i,e=1){return Buffer.
+    this.client.write(s===0?n:Qe(e,r));return!0}clear(){this.budget.used-=this.bytes,this.bytes=0,this.entries=[]}},er=({bytes:i})=>i;function Qe(i,e=1){return Buffer.
     from(`-${i}\r
     `.repeat(e))}var Yn={lookup:["get mget getrange strlen exists ttl pttl type getbit hget hmget hgetall hexists hlen hkeys hvals hstrlen","lindex llen lrange scard sismember s\
     mismember smembers xlen xrange xrevrange","zscore zmscore zcard zcount zrank zrevrank zrange zrangebyscore zrevrange zrevrangebyscore"],read:["echo time dbsize \
     keys scan hscan sscan zscan randomkey dump expiretime pexpiretime bitcount bitpos lpos","srandmember sinter sunion sdiff geopos geodist geosearch sort_ro eval_r\
     o evalsha_ro fcall_ro xpending xinfo"],update:["set setex psetex setnx mset msetnx del unlink incr decr incrby decrby append setbit pfadd publish","expire pexpi\
     re expireat pexpireat persist hset hsetnx hmset hdel hincrby","lpush rpush ltrim lrem sadd srem zadd zrem zincrby xadd xack"],wait:["wait waitaof"],opaque:["sub\
-    scribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe reset debug"],other:[]},er={control:["ping quit command config acl slowlog latency replicaof \
+    scribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe reset debug"],other:[]},tr={control:["ping quit command config acl slowlog latency replicaof \
     slaveof failover"],login:["auth hello select"],stateful:["readonly readwrite asking client"],discovery:["info role"],multi:["multi"],exec:["exec"],discard:["dis\
-    card"],term:[X],feed:["replconf psync sync monitor"]},Wn="__sentinel__:hello",tr=/^(setinfo|getname|id|info|list|kill|pause|unpause|unblock|no-evict|help)$/i,nr={
-    set:i=>{for(let e=3;e<i.count;e++)if(/^get/i.test(i.text(e)))return"other"},publish:i=>i.text(1)===Wn?"control":void 0,subscribe:i=>i.count===2&&i.text(1)===Wn?
+    card"],term:[X],feed:["replconf psync sync monitor"]},Hn="__sentinel__:hello",nr=/^(setinfo|getname|id|info|list|kill|pause|unpause|unblock|no-evict|help)$/i,sr={
+    set:i=>{for(let e=3;e<i.count;e++)if(/^get/i.test(i.text(e)))return"other"},publish:i=>i.text(1)===Hn?"control":void 0,subscribe:i=>i.count===2&&i.text(1)===Hn?
     "feed":void 0,function:i=>/^(kill|stats)$/i.test(i.text(1))?"control":void 0,script:i=>/^debug$/i.test(i.text(1))?"opaque":/^kill$/i.test(i.text(1))?"control":void 0,
-    client:i=>{let e=i.text(1);return/^setname$/i.test(e)?"login":/^(reply|tracking)$/i.test(e)?"opaque":tr.test(e)?"control":void 0}},Vn=()=>({next:[],kind:"other",
-    byArguments:void 0}),sr=i=>i>=65&&i<=90?i+32:i,Kn=Vn();function jn(i){let e=Kn;for(let t of Buffer.from(i))e=e.next[t]??=Vn();return e}for(let[i,e]of Object.entries(
-    {...Yn,...er}))for(let t of e.flatMap(n=>n.split(" ")))jn(t).kind=i;for(let[i,e]of Object.entries(nr))jn(i).byArguments=e;function V(i){let{bytes:e,bounds:t}=i,
-    n=Kn;for(let s=t[0];n&&s<t[1];s++)n=n.next[sr(e[s])];return n?n.byArguments?.(i)??n.kind:"other"}function Ze(i){return i.count>2&&/^(mget|exists)$/i.test(i.text(
-    0))?i.texts().slice(1):[i.text(1)]}function qn(i){return i in Yn}function Re(i){return i==="lookup"||i==="read"}function K(i){return Re(i)||i==="update"||i==="o\
+    client:i=>{let e=i.text(1);return/^setname$/i.test(e)?"login":/^(reply|tracking)$/i.test(e)?"opaque":nr.test(e)?"control":void 0}},Vn=()=>({next:[],kind:"other",
+    byArguments:void 0}),ir=i=>i>=65&&i<=90?i+32:i,qn=Vn();function Kn(i){let e=qn;for(let t of Buffer.from(i))e=e.next[t]??=Vn();return e}for(let[i,e]of Object.entries(
+    {...Yn,...tr}))for(let t of e.flatMap(n=>n.split(" ")))Kn(t).kind=i;for(let[i,e]of Object.entries(sr))Kn(i).byArguments=e;function V(i){let{bytes:e,bounds:t}=i,
+    n=qn;for(let s=t[0];n&&s<t[1];s++)n=n.next[ir(e[s])];return n?n.byArguments?.(i)??n.kind:"other"}function Ze(i){return i.count>2&&/^(mget|exists)$/i.test(i.text(
+    0))?i.texts().slice(1):[i.text(1)]}function jn(i){return i in Yn}function Re(i){return i==="lookup"||i==="read"}function q(i){return Re(i)||i==="update"||i==="o\
     ther"}function Gn(i,{master:e,member:t},n){let s=(c,d)=>`${c}${d.length}\r
     ${d}\r
     `,[,r,o]=/^([$=])\d+\r\n(.*)\r\n$/s.exec(i)??[];if(r&&o){let c=o.replace(new RegExp(`^((?:master|tcp)_port:)${t}(?=\r)`,"gm"),`$1${e}`).replace(new RegExp(`^(sl\
@@ -2727,86 +2728,86 @@ data:
     ${a}${a}:)${t}(?=\r)`),`$1${e}`).replace(new RegExp(`(\\*3\r
     ${a})\\$\\d+\r
     ${e}\r
-    `,"g"),(c,d)=>d+s("$",`${n}`))}var zn="aUTH";var ir=/^(sentinel|agent)(:|$)/,Se=class{credentials=[];protocol="2";database="0";isUnique=!1;cached;get isMember(){return ir.test(this.credentials?.[0]??"")}get setup(){
+    `,"g"),(c,d)=>d+s("$",`${n}`))}var zn="aUTH";var rr=/^(sentinel|agent)(:|$)/,Se=class{credentials=[];protocol="2";database="0";isUnique=!1;cached;get isMember(){return rr.test(this.credentials?.[0]??"")}get setup(){
     let{credentials:e,protocol:t,database:n}=this;if(this.cached||this.isUnique||!e)return this.cached;let s=[...e.length>0?[[zn,...e]]:[],["HELLO",t,"SETNAME","rel\
     ay-shared"],...n==="0"?[]:[["SELECT",n]]],r=M(s.map(o=>o.map(a=>Buffer.from(a,"latin1"))));return this.cached={key:r.toString("latin1"),commands:r,count:s.length},
     this.cached}update([e="",...t],n){let s=e.toLowerCase();this.cached=void 0,n&&s==="hello"&&(this.credentials=void 0),!n&&(s==="auth"?this.credentials=t.length===
     1?["default",...t]:t:s==="select"?this.database=t[0]:s==="hello"&&this.hello(t))}makeUnique(){this.isUnique=!0,this.cached=void 0}hello([e=this.protocol,...t]){
-    for(this.protocol=e;t.length>0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[rr,or,Xn]=[10,45,48],[et,Jn,Qn,ar,Zn]=[1,2,3,4,5],es=new Uint8Array(256).fill(et);for(let[i,e]of Object.entries({"$=!":Jn,"*~>":Qn,"%":ar,"|":Zn}))for(let t of Buffer.
-    from(i))es[t]=e;var S=class{missing=0;payload=0;shape=0;length=0;isNull=!1;get isAtBoundary(){return this.missing===0&&this.payload===0}next(e,t,n){for(let s=t;s<
+    for(this.protocol=e;t.length>0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[or,ar,Xn]=[10,45,48],[et,Jn,Qn,cr,Zn]=[1,2,3,4,5],es=new Uint8Array(256).fill(et);for(let[i,e]of Object.entries({"$=!":Jn,"*~>":Qn,"%":cr,"|":Zn}))for(let t of Buffer.
+    from(i))es[t]=e;var E=class{missing=0;payload=0;shape=0;length=0;isNull=!1;get isAtBoundary(){return this.missing===0&&this.payload===0}next(e,t,n){for(let s=t;s<
     n;){if(this.payload>0){let r=Math.min(this.payload,n-s);this.payload-=r,s+=r}else{if(this.shape===0&&this.startLine(e[s++]),s=this.readLine(e,s,n),s++===n)break;
     this.endLine()}if(this.isAtBoundary)return s}return-1}startLine(e){this.missing||=1,this.shape=es[e],this.length=0,this.isNull=!1}readLine(e,t,n){let s=t;for(;s<
-    n&&e[s]!==rr;s++){let r=e[s];r===or?this.isNull=!0:r>=Xn&&this.shape!==et&&(this.length=10*this.length+r-Xn)}return s}endLine(){let{shape:e,length:t}=this;this.
-    shape=0,e!==Zn&&this.missing--,!(e===et||this.isNull)&&(e===Jn?this.payload=t+2:this.missing+=e===Qn?t:2*t)}};var ts=require("node:fs");var j=Buffer.allocUnsafeSlow(64*1024),q=2048,cr=j.subarray(0,q),dr=1024*1024,lr=1/8,ur=2048,pr=16*1024,Ee=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
-    return Math.min(dr,Math.floor((this.limit-this.used)*lr))}},_=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;let r=s?j:cr;this.socket=t({buffer:()=>this.
-    reserved>0?j.subarray(0,this.reserved):r,callback:(o,a)=>(this.reserve(0),n.data(j,o),o===a.length&&!this.isPaused&&this.reserve(Math.min(e.allowance,j.length)),
+    n&&e[s]!==or;s++){let r=e[s];r===ar?this.isNull=!0:r>=Xn&&this.shape!==et&&(this.length=10*this.length+r-Xn)}return s}endLine(){let{shape:e,length:t}=this;this.
+    shape=0,e!==Zn&&this.missing--,!(e===et||this.isNull)&&(e===Jn?this.payload=t+2:this.missing+=e===Qn?t:2*t)}};var ts=require("node:fs");var K=Buffer.allocUnsafeSlow(64*1024),j=2048,dr=K.subarray(0,j),lr=1024*1024,ur=1/8,pr=2048,hr=16*1024,Ee=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
+    return Math.min(lr,Math.floor((this.limit-this.used)*ur))}},w=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;let r=s?K:dr;this.socket=t({buffer:()=>this.
+    reserved>0?K.subarray(0,this.reserved):r,callback:(o,a)=>(this.reserve(0),n.data(K,o),o===a.length&&!this.isPaused&&this.reserve(Math.min(e.allowance,K.length)),
     !0)}),this.socket.on("data",o=>n.data(o,o.length)).on("error",()=>{}),this.socket.once("close",()=>this.reserve(0)).resume()}budget;handlers;socket;queued=0;isBroken=!1;descriptor;reserved=0;isPaused=!1;get isBlocked(){
-    return this.queued>pr}pause(e){e!==this.isPaused&&(this.isPaused=e,e?this.socket.pause():this.socket.resume())}write(e,t=0,n=e.length){let{socket:s}=this;if(!s.
+    return this.queued>hr}pause(e){e!==this.isPaused&&(this.isPaused=e,e?this.socket.pause():this.socket.resume())}write(e,t=0,n=e.length){let{socket:s}=this;if(!s.
     writable||this.isBroken)return;this.descriptor??=ze(s);let r=t;if(this.descriptor>=0&&this.queued===0)try{r+=(0,ts.writeSync)(this.descriptor,e,t,n-t)}catch(a){
-    this.isBroken=a.code!=="EAGAIN"}if(r===n||this.isBroken)return;let o=Math.max(n-r,ur);this.queued+=o,this.budget.used+=o,s.write(e.subarray(r,n),()=>{this.queued-=
+    this.isBroken=a.code!=="EAGAIN"}if(r===n||this.isBroken)return;let o=Math.max(n-r,pr);this.queued+=o,this.budget.used+=o,s.write(e.subarray(r,n),()=>{this.queued-=
     o,this.budget.used-=o,this.handlers.drained()})}reset(){this.queued>0&&!this.socket.destroyed&&On(this.socket).resetAndDestroy(),this.socket.destroy()}reserve(e){
-    let t=e>q?e:0;this.budget.used+=t-this.reserved,this.reserved=t}};function w(i,e,t){let n=Buffer.allocUnsafe(t-e);return i.copy(n,0,e,t),n}var[hr,tt]=[43,45],fr=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
-    mr=512,yr=4096,gr=256,vr=64*1024,ns=i=>i.reduce((e,{length:t})=>e+t+32,0);function nt(i,e,t){return i[e]===tt&&t-e<mr&&fr.test(i.toString("latin1",e,t))}var Ae=class{constructor(e){
-    this.deliver=e}deliver;login=new Se;isTracking=!0;isInTransaction=!1;hasSucceeded=!1;runs=[];scanner=new S;unedited="";partStart=0;partHasData=!1;partReads=0;partKeys=[];keyedBytes=0;get awaitsReply(){
+    let t=e>j?e:0;this.budget.used+=t-this.reserved,this.reserved=t}};function x(i,e,t){let n=Buffer.allocUnsafe(t-e);return i.copy(n,0,e,t),n}var[fr,tt]=[43,45],mr=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
+    yr=512,gr=4096,vr=256,br=64*1024,ns=i=>i.reduce((e,{length:t})=>e+t+32,0);function nt(i,e,t){return i[e]===tt&&t-e<yr&&mr.test(i.toString("latin1",e,t))}var Ae=class{constructor(e){
+    this.deliver=e}deliver;login=new Se;isTracking=!0;isInTransaction=!1;hasSucceeded=!1;runs=[];scanner=new E;unedited="";partStart=0;partHasData=!1;partReads=0;partKeys=[];keyedBytes=0;get awaitsReply(){
     return this.runs.length>0}get isIdle(){return this.isTracking&&!this.awaitsReply&&!this.isInTransaction}get mayQueue(){let e=this.runs.findLast(({kind:t})=>t===
     "multi"||t==="exec"||t==="discard");return e?e.kind==="multi":this.isInTransaction}expect(e,t,n){let{runs:s}=this,r=t?.some(a=>/^auth$/i.test(a))&&!this.isIdle;
-    if((e==="opaque"||e==="feed"||r||s.length>=yr)&&(this.isTracking=!1),!this.isTracking)return;let o=s[s.length-1];o&&!o.keys&&K(e)&&K(o.kind)?(o.count++,Re(e)||(o.
-    kind="other")):s.push({kind:e,count:1,args:t,edit:n,keys:void 0})}expectLookup(e){let t=ns(e);this.isTracking&&this.runs.length<gr&&this.keyedBytes+t<=vr?(this.
+    if((e==="opaque"||e==="feed"||r||s.length>=gr)&&(this.isTracking=!1),!this.isTracking)return;let o=s[s.length-1];o&&!o.keys&&q(e)&&q(o.kind)?(o.count++,Re(e)||(o.
+    kind="other")):s.push({kind:e,count:1,args:t,edit:n,keys:void 0})}expectLookup(e){let t=ns(e);this.isTracking&&this.runs.length<vr&&this.keyedBytes+t<=br?(this.
     keyedBytes+=t,this.runs.push({kind:"lookup",count:1,args:void 0,edit:void 0,keys:e})):this.expect("lookup")}receive(e,t){let{runs:n,scanner:s}=this,r=0;for(let o=n[0];o&&
     r<t;o=n[0]){let a=r,c=s.isAtBoundary,d=s.next(e,a,t);r=d<0?t:d,c&&this.observe(o,e[a]===tt),d>=0&&--o.count===0&&(n.shift(),o.keys&&(this.keyedBytes-=ns(o.keys))),
     o.edit?this.edit(o.edit,e,a,r):c&&d>=0?this.addReply(o,e,a,d):this.addPart(o.keys)}r<t&&(this.isTracking=!1,this.hasSucceeded||=e[r]!==tt,this.addPart(void 0)),
     this.deliverPart(e,t),this.partStart=0}addReply({kind:e,keys:t},n,s,r){this.isWithoutData(e,n,s,r)||this.addData(t),this.partReads+=Re(e)&&!this.isInTransaction?
     1:-1/0}addPart(e){this.addData(e),this.partReads=-1/0}addData(e){this.partHasData=!0,e?this.partKeys?.push(...e):this.partKeys=void 0}deliverPart(e,t){let{partStart:n,
-    partHasData:s,partReads:r,partKeys:o}=this;t>n&&this.deliver(w(e,n,t),s,Math.max(r,0),o),this.partHasData=!1,this.partReads=0,this.partKeys=[]}edit(e,t,n,s){this.
+    partHasData:s,partReads:r,partKeys:o}=this;t>n&&this.deliver(x(e,n,t),s,Math.max(r,0),o),this.partHasData=!1,this.partReads=0,this.partKeys=[]}edit(e,t,n,s){this.
     deliverPart(t,n),this.partStart=s,this.unedited+=t.toString("latin1",n,s),this.scanner.isAtBoundary&&(this.deliver(Buffer.from(e(this.unedited),"latin1"),!0,0),
     this.unedited="")}observe({kind:e,args:t=[]},n){e==="login"&&!this.isInTransaction?this.login.update(t,n):!n&&(e==="login"||e==="stateful")&&this.login.makeUnique(),
     e==="exec"&&(this.isInTransaction=!1),!n&&(this.hasSucceeded=!0,(e==="multi"||e==="discard")&&(this.isInTransaction=e==="multi"))}isWithoutData(e,t,n,s){return t[n]!==
-    hr?nt(t,n,s):e==="control"?t.toString("latin1",n,s)===`+PONG\r
+    fr?nt(t,n,s):e==="control"?t.toString("latin1",n,s)===`+PONG\r
     `:e==="multi"||this.isInTransaction&&t.toString("latin1",n,s)===`+QUEUED\r
-    `}};var[ss,br,is,st,Rr,Sr]=[42,36,13,10,32,48],Er=9,Ar=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,x=-1,I=-2,Te=class{bytes=Buffer.alloc(0);count=0;isInline=!1;minSize=0;bounds=[];header=0;scan(e,t){
+    `}};var[ss,Rr,is,st,Sr,Er]=[42,36,13,10,32,48],Ar=9,Tr=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,k=-1,I=-2,Te=class{bytes=Buffer.alloc(0);count=0;isInline=!1;minSize=0;bounds=[];header=0;scan(e,t){
     if(this.bytes=e,this.count=0,this.minSize=e.length-t+1,this.isInline=e[t]!==ss,this.isInline)return this.scanInline(t);let n=this.scanHeader(t,ss),s=this.header;
-    if(n>=0&&s===0)return I;for(;n>=0&&this.count<s&&(n=this.scanHeader(n,br),!(n<0));){let r=n+this.header;if(r+2>e.length)return this.minSize=r+2-t,x;if(e[r]!==is||
+    if(n>=0&&s===0)return I;for(;n>=0&&this.count<s&&(n=this.scanHeader(n,Rr),!(n<0));){let r=n+this.header;if(r+2>e.length)return this.minSize=r+2-t,k;if(e[r]!==is||
     e[r+1]!==st)return I;this.add(n,r),n=r+2}return n}text(e){return e<this.count?this.bytes.toString("latin1",this.bounds[2*e],this.bounds[2*e+1]):""}texts(){return Array.
     from({length:this.count},(e,t)=>this.text(t))}add(e,t){this.bounds[2*this.count]=e,this.bounds[2*this.count+++1]=t}scanHeader(e,t){let{bytes:n}=this;if(e===n.length)
-    return x;if(n[e]!==t)return I;let s=e+1,r=0;for(;s<n.length&&n[s]!==is;s++){let o=n[s]-Sr,a=r===0&&s>e+1;if(o<0||o>9||a||s-e>Er)return I;r=10*r+o}return this.header=
-    r,s+2>n.length?x:s>e+1&&n[s+1]===st?s+2:I}scanInline(e){let{bytes:t}=this,n=t.indexOf(st,e);if(n<0)return x;if(!Ar.test(t.toString("latin1",e,n+1)))return I;for(let s=e,
-    r=e;r<=n;r++)t[r]>Rr||(r>s&&this.add(s,r),s=r+1);return n+1}};var rs=require("node:net");var rt=1024,Tr=64*1024,_r=15*1024,wr=32,xr=8,kr=45,_e=class{constructor(e,t,n=64){this.path=e;this.budget=t;this.minDemand=n}path;budget;minDemand;commands=0;groups={
+    return k;if(n[e]!==t)return I;let s=e+1,r=0;for(;s<n.length&&n[s]!==is;s++){let o=n[s]-Er,a=r===0&&s>e+1;if(o<0||o>9||a||s-e>Ar)return I;r=10*r+o}return this.header=
+    r,s+2>n.length?k:s>e+1&&n[s+1]===st?s+2:I}scanInline(e){let{bytes:t}=this,n=t.indexOf(st,e);if(n<0)return k;if(!Tr.test(t.toString("latin1",e,n+1)))return I;for(let s=e,
+    r=e;r<=n;r++)t[r]>Sr||(r>s&&this.add(s,r),s=r+1);return n+1}};var rs=require("node:net");var rt=1024,_r=64*1024,wr=15*1024,xr=32,kr=8,Or=45,_e=class{constructor(e,t,n=64){this.path=e;this.budget=t;this.minDemand=n}path;budget;minDemand;commands=0;groups={
     lookup:new Map,update:new Map};count=0;send(e,t,n,s){let r=this.groups[n].get(t.key);r||(r={connections:[],demand:0,lastSharer:void 0,isDenied:!1},this.groups[n].
     set(t.key,r));for(let o of r.connections)if(o.send(e,s))return this.commands++,"sent";return r.isDenied?"denied":(r.lastSharer!==e&&++r.demand>=this.minDemand&&
     this.open(r,t),r.lastSharer=e,"busy")}tick(){for(let e of Object.values(this.groups))for(let[t,n]of e){for(let s of n.connections)s.closeIfIdle();n.demand=0,n.connections.
-    length===0&&e.delete(t)}}open(e,t){let{connections:n}=e;if(e.demand=0,this.count>=wr||n.length>=xr||n.some(({isReady:r})=>!r))return;let s=new it(this.path,this.
+    length===0&&e.delete(t)}}open(e,t){let{connections:n}=e;if(e.demand=0,this.count>=xr||n.length>=kr||n.some(({isReady:r})=>!r))return;let s=new it(this.path,this.
     budget,t,r=>{this.count--,e.connections=e.connections.filter(o=>o!==s),e.isDenied||=r,e.demand=-1/0});this.count++,n.push(s)}},it=class{constructor(e,t,n,s){this.
-    budget=t;this.setupReplies=n.count;let r={data:(o,a)=>this.receive(o,a),drained:()=>{}};this.wire=new _(t,o=>(0,rs.connect)({path:e,onread:o}),r,!0),this.wire.socket.
-    once("connect",()=>this.wire.write(n.commands)),this.wire.socket.once("close",()=>{s(this.isDenied);for(let o of this.sharers.splice(0))o.sharedReply(void 0)})}budget;wire;scanner=new S;setupReplies;isDenied=!1;wasUsed=!0;unsent=[];sharers=[];sizes=[];unansweredBytes=0;parts=[];replyBytes=0;get isReady(){
-    return this.setupReplies===0&&this.wire.socket.writable}send(e,t){return!this.isReady||this.unansweredBytes+t.length>_r?!1:(this.wasUsed=!0,this.sharers.push(e),
+    budget=t;this.setupReplies=n.count;let r={data:(o,a)=>this.receive(o,a),drained:()=>{}};this.wire=new w(t,o=>(0,rs.connect)({path:e,onread:o}),r,!0),this.wire.socket.
+    once("connect",()=>this.wire.write(n.commands)),this.wire.socket.once("close",()=>{s(this.isDenied);for(let o of this.sharers.splice(0))o.sharedReply(void 0)})}budget;wire;scanner=new E;setupReplies;isDenied=!1;wasUsed=!0;unsent=[];sharers=[];sizes=[];unansweredBytes=0;parts=[];replyBytes=0;get isReady(){
+    return this.setupReplies===0&&this.wire.socket.writable}send(e,t){return!this.isReady||this.unansweredBytes+t.length>wr?!1:(this.wasUsed=!0,this.sharers.push(e),
     this.sizes.push(t.length),this.unansweredBytes+=t.length,this.unsent.push(t)===1&&setImmediate(this.flush),!0)}closeIfIdle(){!this.wasUsed&&this.sharers.length===
     0&&this.wire.socket.destroy(),this.wasUsed=!1}flush=()=>{this.wire.write(Buffer.concat(this.unsent)),this.unsent=[]};receive(e,t){let{scanner:n,sharers:s}=this;
-    for(let r=0;r<t&&!this.wire.socket.destroyed;){let o=r,a=n.isAtBoundary,c=n.next(e,o,t);r=c<0?t:c,this.setupReplies>0?a&&e[o]===kr?this.failSetup(e.toString("la\
+    for(let r=0;r<t&&!this.wire.socket.destroyed;){let o=r,a=n.isAtBoundary,c=n.next(e,o,t);r=c<0?t:c,this.setupReplies>0?a&&e[o]===Or?this.failSetup(e.toString("la\
     tin1",o,r)):c>=0&&this.setupReplies--:s.length===0?this.wire.socket.destroy():(this.collect(e,o,r),c>=0&&this.finishReply())}}failSetup(e){this.isDenied=/^-(WRONGPASS|NOAUTH|NOPERM) /.
-    test(e),this.wire.socket.destroy()}collect(e,t,n){this.replyBytes+=n-t;let s=Math.max(rt*2,Math.min(Tr,this.budget.allowance));this.replyBytes>s&&(this.parts=void 0),
-    this.parts?.push(w(e,t,n))}finishReply(){let{parts:e}=this,t=e?.length===1?e.pop():e&&Buffer.concat(e.splice(0));this.parts??=[],this.replyBytes=0,this.unansweredBytes-=
-    this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Or=16,Mr=1e3,Cr=4096,h=new Te,we=class{constructor(e,t){this.session=e;this.services=t;this.replies=new Ae(e.deliver)}session;services;replies;sharedRequest;sharedKeys;ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;get isWaiting(){
+    test(e),this.wire.socket.destroy()}collect(e,t,n){this.replyBytes+=n-t;let s=Math.max(rt*2,Math.min(_r,this.budget.allowance));this.replyBytes>s&&(this.parts=void 0),
+    this.parts?.push(x(e,t,n))}finishReply(){let{parts:e}=this,t=e?.length===1?e.pop():e&&Buffer.concat(e.splice(0));this.parts??=[],this.replyBytes=0,this.unansweredBytes-=
+    this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Mr=16,Cr=1e3,Nr=4096,f=new Te,we=class{constructor(e,t){this.session=e;this.services=t;this.replies=new Ae(e.deliver)}session;services;replies;sharedRequest;sharedKeys;ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;get isWaiting(){
     return this.sharedRequest!==void 0||this.counting instanceof AbortController}cancel(){this.counting instanceof AbortController&&this.counting.abort()}tick(){this.
-    ownCommands||=1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Or),0;let r=typeof this.counting=="\
+    ownCommands||=1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Mr),0;let r=typeof this.counting=="\
     number"?this.sendCountedWait(e,this.counting):this.replyWithTerms(e),o=r;for(;o<e.length;)if(n.isAdmitted&&!s.isTracking)o=e.length;else if(this.largeRequest)o=
-    this.skipLargeRequest(this.largeRequest,e,o);else{let a=h.scan(e,o),c=this.forwardableKind(a,t);if(!c)break;if(o===0&&a===e.length&&this.share(c,e))return a;this.
-    expect(c),a>=0?o=a:this.largeRequest=new S}return o>r&&n.send(e,r,o),o}sharedReply(e){let{session:t,sharedKeys:n}=this,s=this.sharedRequest;this.sharedRequest=void 0,
-    (!e||e.length>Cr)&&(this.ownCommands=Mr),e?t.deliver(e,!nt(e,0,e.length),n?1:0,n):n?(this.replies.expectLookup(n),t.send(s,0,s.length)):t.abort(),t.resume()}replyWithTerms(e){
-    let{session:t,replies:n}=this;if(t.isAdmitted||!n.isIdle||!n.hasSucceeded)return 0;let s=0;for(let r=h.scan(e,0);r>=0&&V(h)==="term";r=h.scan(e,s))s=r,t.deliver(
+    this.skipLargeRequest(this.largeRequest,e,o);else{let a=f.scan(e,o),c=this.forwardableKind(a,t);if(!c)break;if(o===0&&a===e.length&&this.share(c,e))return a;this.
+    expect(c),a>=0?o=a:this.largeRequest=new E}return o>r&&n.send(e,r,o),o}sharedReply(e){let{session:t,sharedKeys:n}=this,s=this.sharedRequest;this.sharedRequest=void 0,
+    (!e||e.length>Nr)&&(this.ownCommands=Cr),e?t.deliver(e,!nt(e,0,e.length),n?1:0,n):n?(this.replies.expectLookup(n),t.send(s,0,s.length)):t.abort(),t.resume()}replyWithTerms(e){
+    let{session:t,replies:n}=this;if(t.isAdmitted||!n.isIdle||!n.hasSucceeded)return 0;let s=0;for(let r=f.scan(e,0);r>=0&&V(f)==="term";r=f.scan(e,s))s=r,t.deliver(
     Buffer.from(`+${this.services.term()??""}\r
-    `),!1,0);return s}forwardableKind(e,t){if(e===x&&h.minSize<=t)return;let n=e>=0?V(h):Nr(e);if(this.session.isAdmitted)return n==="wait"&&this.startsCounting()?void 0:
-    n;if(!qn(n))return n;this.session.requestAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:(this.largeRequest=void 0,s)}share(e,t){
-    let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||h.isInline||t.length>rt)return!1;let{setup:s}=n.login,r=s&&this.
-    services.shared.send(this,s,e,t);return r==="denied"&&n.login.makeUnique(),r!=="sent"?!1:(this.sharedRequest=t,this.sharedKeys=e==="lookup"?Ze(h):void 0,e==="up\
-    date"&&(this.replicasOfUpdates=0),!0)}startsCounting(){if(this.replies.login.makeUnique(),/^waitaof$/i.test(h.text(0))&&h.text(1)!=="0"&&this.services.needsServerFsync(),
-    this.replicasOfUpdates===1/0||this.replies.mayQueue)return!1;let e=performance.now();return this.counting=new AbortController,this.services.countReplicas(h.texts(),
-    this.counting.signal).then(t=>{this.replicasOfUpdates=t,this.counting=performance.now()-e,this.session.resume()}),!0}sendCountedWait(e,t){let n=h.scan(e,0),s=h.
+    `),!1,0);return s}forwardableKind(e,t){if(e===k&&f.minSize<=t)return;let n=e>=0?V(f):Ir(e);if(this.session.isAdmitted)return n==="wait"&&this.startsCounting()?void 0:
+    n;if(!jn(n))return n;this.session.requestAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:(this.largeRequest=void 0,s)}share(e,t){
+    let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||f.isInline||t.length>rt)return!1;let{setup:s}=n.login,r=s&&this.
+    services.shared.send(this,s,e,t);return r==="denied"&&n.login.makeUnique(),r!=="sent"?!1:(this.sharedRequest=t,this.sharedKeys=e==="lookup"?Ze(f):void 0,e==="up\
+    date"&&(this.replicasOfUpdates=0),!0)}startsCounting(){if(this.replies.login.makeUnique(),/^waitaof$/i.test(f.text(0))&&f.text(1)!=="0"&&this.services.needsServerFsync(),
+    this.replicasOfUpdates===1/0||this.replies.mayQueue)return!1;let e=performance.now();return this.counting=new AbortController,this.services.countReplicas(f.texts(),
+    this.counting.signal).then(t=>{this.replicasOfUpdates=t,this.counting=performance.now()-e,this.session.resume()}),!0}sendCountedWait(e,t){let n=f.scan(e,0),s=f.
     texts(),r=s.pop(),o=/^[1-9]\d{0,9}$/.test(r)?`${Math.max(1,Math.round(Number(r)-t))}`:r,a=M([[...s,o].map(c=>Buffer.from(c,"latin1"))]);return this.counting=void 0,
     this.expect("wait"),this.session.send(a,0,a.length),n}expect(e){let{replies:t}=this;this.ownCommands>0&&this.ownCommands--,e==="feed"&&t.isIdle&&this.session.leave(),
-    e==="lookup"?t.expectLookup(Ze(h)):t.expect(e,e==="login"?h.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.services;if(e==="discovery")return s=>Gn(
+    e==="lookup"?t.expectLookup(Ze(f)):t.expect(e,e==="login"?f.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.services;if(e==="discovery")return s=>Gn(
     s,t,this.replies.login.isMember?t.master:t.read);if(e!=="wait")return;let n=this.replicasOfUpdates;return s=>s.replace(/(?<=:)\d+(?=\r\n$)/,r=>`${Math.min(Number(
-    r),n)}`)}};function Nr(i){return i===x&&h.count>0&&K(V(h))?"other":"opaque"}function os(i){for(let e=0;e<i.length;)if(e=h.scan(i,e),e<0||V(h)!=="lookup")return!0;
-    return!1}function as(i){let e=0;for(let t=0;t>=0&&t<i.length;)t=h.scan(i,t),t>=0&&e++;return Math.max(e,1)}var Me=500,Ir=5e3/Me,Lr=1e4/Me,Pr=64*1024,Br=10,ke=Buffer.alloc(0),Oe=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new _(n.budget,e,{data:(s,r)=>this.
+    r),n)}`)}};function Ir(i){return i===k&&f.count>0&&q(V(f))?"other":"opaque"}function os(i){for(let e=0;e<i.length;)if(e=f.scan(i,e),e<0||V(f)!=="lookup")return!0;
+    return!1}function as(i){let e=0;for(let t=0;t>=0&&t<i.length;)t=f.scan(i,t),t>=0&&e++;return Math.max(e,1)}var Me=500,Lr=5e3/Me,Pr=1e4/Me,Br=64*1024,Fr=10,ke=Buffer.alloc(0),Oe=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new w(n.budget,e,{data:(s,r)=>this.
     receive(s,r),drained:()=>this.settle()}),this.outbox=new be(this.client,n.budget),this.router=new we(this,n),this.server=this.dial(),this.client.socket.once("en\
     d",()=>this.endRequests()).once("close",()=>this.endRequests())}port;services;admission="none";client;server;outbox;router;unread=ke;refusal;isSubmitted=!1;isSuspended=!1;requestsEnded=!1;repliesEnded=!1;isClosed=!1;ticks=0;lingeredTicks=0;get isAdmitted(){
     return this.admission==="granted"}get hasLoggedIn(){return this.router.replies.hasSucceeded}requestAdmission(){this.admission==="none"&&(this.admission="request\
@@ -2814,66 +2815,66 @@ data:
     ed",this.resume()}leave(){this.outbox.isEmpty&&(this.admission="none",this.services.relay.ended(this))}suspend(e){this.isSuspended=e,this.resume()}refuse(e){this.
     refusal=e,this.settle()}refuseReads(e){let t=this.outbox.refuseReads(e);return this.settle(),t}abort(){this.server.socket.destroy(),this.repliesEnded=!0}close(){
     return this.isClosed?!1:(this.isClosed=!0,this.router.cancel(),this.outbox.clear(),this.setUnread(ke),this.server.socket.destroy(),this.services.relay.ended(this),
-    this.client.pause(!1),this.client.socket.end(),this.settle(),!0)}tick(){let{client:e,server:t}=this;this.router.tick(),++this.ticks===Lr&&!this.hasLoggedIn&&!this.
+    this.client.pause(!1),this.client.socket.end(),this.settle(),!0)}tick(){let{client:e,server:t}=this;this.router.tick(),++this.ticks===Pr&&!this.hasLoggedIn&&!this.
     isClosed&&this.services.loginOverdue(this),e.queued>0&&!t.socket.connecting&&t.write(ke);let n=this.isClosed||e.queued>0&&(t.isBroken||this.repliesEnded);this.lingeredTicks=
-    n?this.lingeredTicks+1:0,!(this.lingeredTicks<Ir)&&(e.queued>0&&this.services.stoppedReading(),this.close(),e.reset())}send(e,t,n){this.server.write(e,t,n)}deliver=(e,t,n,s)=>{
+    n?this.lingeredTicks+1:0,!(this.lingeredTicks<Lr)&&(e.queued>0&&this.services.stoppedReading(),this.close(),e.reset())}send(e,t,n){this.server.write(e,t,n)}deliver=(e,t,n,s)=>{
     if(this.isClosed)return;let{relay:r}=this.services,o={bytes:e,ticket:0,reads:n};if(t&&this.isAdmitted){let a=s&&r.check(this,s,c=>this.decide(o,c));o.ticket=a?Y:
     r.hold(this,this.release)}this.outbox.add(o)};resume(){this.unread.length>0&&!this.isSubmitted&&(this.isSubmitted=!0,this.isAdmitted?this.services.relay.submit(
-    this.forward,this.mayWrite):this.forward()),this.settle()}dial(){let{budget:e,path:t}=this.services,n=new _(e,o=>(0,cs.connect)({path:t,allowHalfOpen:!0,onread:o}),
+    this.forward,this.mayWrite):this.forward()),this.settle()}dial(){let{budget:e,path:t}=this.services,n=new w(e,o=>(0,cs.connect)({path:t,allowHalfOpen:!0,onread:o}),
     {data:(o,a)=>{this.router.replies.receive(o,a),this.settle()},drained:()=>this.resume()}),s=()=>{this.repliesEnded=!0,this.settle()},r=()=>{this.isClosed||(this.
-    server=this.dial())};return n.socket.once("connect",()=>this.resume()).once("end",s),n.socket.once("error",({code:o})=>o==="EAGAIN"?setTimeout(r,Br):s()),n}receive(e,t){
-    if(this.isClosed)return;let{unread:n}=this;this.setUnread(n.length>0?Buffer.concat([n,e.subarray(0,t)]):w(e,0,t)),this.resume()}setUnread(e){this.services.budget.
+    server=this.dial())};return n.socket.once("connect",()=>this.resume()).once("end",s),n.socket.once("error",({code:o})=>o==="EAGAIN"?setTimeout(r,Fr):s()),n}receive(e,t){
+    if(this.isClosed)return;let{unread:n}=this;this.setUnread(n.length>0?Buffer.concat([n,e.subarray(0,t)]):x(e,0,t)),this.resume()}setUnread(e){this.services.budget.
     used+=e.length-this.unread.length,this.unread=e}endRequests(){this.requestsEnded=!0,this.router.cancel(),this.resume()}get canForward(){let{server:e}=this;return!e.
-    socket.pending&&!e.isBlocked&&!this.repliesEnded&&!this.isSuspended&&this.admission!=="requested"&&this.refusal===void 0}get maxUnread(){return Math.max(q,Math.
-    min(Pr,this.services.budget.allowance))}forward=()=>{if(this.isSubmitted=!1,this.canForward&&this.unread.length>0){let{unread:e}=this,t=this.router.route(e,this.
-    maxUnread);this.requestsEnded&&this.router.cancel(),t>0&&!this.isClosed&&this.setUnread(t===e.length?ke:w(e,t,e.length))}this.settle()};mayWrite=()=>os(this.unread);decide(e,t){
+    socket.pending&&!e.isBlocked&&!this.repliesEnded&&!this.isSuspended&&this.admission!=="requested"&&this.refusal===void 0}get maxUnread(){return Math.max(j,Math.
+    min(Br,this.services.budget.allowance))}forward=()=>{if(this.isSubmitted=!1,this.canForward&&this.unread.length>0){let{unread:e}=this,t=this.router.route(e,this.
+    maxUnread);this.requestsEnded&&this.router.cancel(),t>0&&!this.isClosed&&this.setUnread(t===e.length?ke:x(e,t,e.length))}this.settle()};mayWrite=()=>os(this.unread);decide(e,t){
     this.isClosed||(t?(e.ticket=0,this.release(0)):e.ticket===Y&&(e.ticket=this.services.relay.hold(this,this.release)))}release=e=>{this.outbox.release(e),this.settle()};settle(){
     let{client:e,server:t,outbox:n,router:s,unread:r}=this;if(e.isBroken&&e.socket.destroy(),this.isClosed){e.socket.destroyed&&this.services.ended(this);return}let o=this.
-    isSubmitted||s.isWaiting||!this.canForward;e.pause(o&&r.length>0&&r.length>=this.maxUnread);let a=n.bytes+e.queued;t.pause(e.isBlocked||a>0&&a+q>this.services.budget.
+    isSubmitted||s.isWaiting||!this.canForward;e.pause(o&&r.length>0&&r.length>=this.maxUnread);let a=n.bytes+e.queued;t.pause(e.isBlocked||a>0&&a+j>this.services.budget.
     allowance),this.refusal!==void 0&&!s.replies.awaitsReply?(n.add({bytes:Qe(this.refusal,as(r)),ticket:0,reads:0}),this.close()):this.repliesEnded?n.isEmpty&&!s.isWaiting&&
-    this.close():this.requestsEnded&&(!o||r.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};var Fr=1e3,Dr=3e3,$r=4,Ce=class{constructor(e){this.endpoint=e}endpoint;connection;reconnectAt=-1/0;ask(e){let t=this.connect()?.send([X]);Promise.resolve(t).then(
+    this.close():this.requestsEnded&&(!o||r.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};var Dr=1e3,$r=3e3,Ur=4,Ce=class{constructor(e){this.endpoint=e}endpoint;connection;reconnectAt=-1/0;ask(e){let t=this.connect()?.send([X]);Promise.resolve(t).then(
     n=>e(n?.kind==="reply"?String(n.reply):void 0))}close(){this.connection?.close()}connect(){if(this.connection&&this.connection.state!=="closed")return this.connection;
-    if(!(performance.now()<this.reconnectAt)){this.reconnectAt=performance.now()+Fr;try{return this.connection=y.open(this.endpoint(),{maxPending:$r,idleTimeoutMs:Dr}),
-    this.connection}catch{return}}}};var Ur=6e4;async function ls(i,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:r}=i;await Mn(i.host??"127.0.0.1");let o=new ge(e),a=()=>JSON.parse((0,ot.readFileSync)(
-    s,"utf8")),c=()=>{try{return(0,ot.readFileSync)(i.termFile,"utf8")}catch{return}},d=new ds.EventEmitter,l=new ye(i.aofDir,()=>d.emit("change")),p=new pe(()=>N(t,
-    a()),i.engine==="valkey"),f=new ue({now:()=>performance.now(),after:(u,g)=>setTimeout(g,u).unref(),defer:setImmediate,access:a,connect:()=>new ve(t,a(),p),askPeer:(u,g)=>{
-    Un({host:u,port:n.read},a).then(g)},file:l,requestAcks:()=>p.request(),term:c,watchKeys:u=>new fe(N(t,a()),u),connectWitness:u=>new Ce(()=>Je({host:u,port:n.read},
-    a())),maxStaleMs:i.maxStaleMs??0,report:o}),b=new Set,k=new Ee(i.bufferBytes),B=new _e(t,k,i.sharingDemand),F,ms={relay:f,budget:k,path:t,ports:n,shared:B,countReplicas:(u,g)=>Hn(
-    t,a,u,g),needsServerFsync:()=>l.pause(Ur),term:c,loginOverdue:async u=>{F??=fn(N(t),["PING"]).then(g=>g.kind==="denied"&&g.message.startsWith("NOAUTH")),!(!await F||
-    u.hasLoggedIn)&&(u.refuse("NOAUTH Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-rea\
-    ding",1,"the server dropped a client that does not read its replies"),ended:u=>b.delete(u)},ys=(u,g)=>{f.prepare();let lt=new Oe(u,g,ms);if(b.add(lt),b.size<=r)
+    if(!(performance.now()<this.reconnectAt)){this.reconnectAt=performance.now()+Dr;try{return this.connection=g.open(this.endpoint(),{maxPending:Ur,idleTimeoutMs:$r}),
+    this.connection}catch{return}}}};var Wr=6e4;async function ls(i,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:r}=i;await Mn(i.host??"127.0.0.1");let o=new ge(e),a=()=>JSON.parse((0,ot.readFileSync)(
+    s,"utf8")),c=()=>{try{return(0,ot.readFileSync)(i.termFile,"utf8")}catch{return}},d=new ds.EventEmitter,l=new ye(i.aofDir,()=>d.emit("change")),u=new pe(()=>N(t,
+    a()),i.engine==="valkey"),h=new ue({now:()=>performance.now(),after:(p,v)=>setTimeout(v,p).unref(),defer:setImmediate,access:a,connect:()=>new ve(t,a(),u),askPeer:(p,v)=>{
+    Un({host:p,port:n.read},a).then(v)},file:l,requestAcks:()=>u.request(),term:c,watchKeys:p=>new fe(N(t,a()),p),connectWitness:p=>new Ce(()=>Je({host:p,port:n.read},
+    a())),maxStaleMs:i.maxStaleMs??0,report:o}),m=new Set,R=new Ee(i.bufferBytes),B=new _e(t,R,i.sharingDemand),F,ms={relay:h,budget:R,path:t,ports:n,shared:B,countReplicas:(p,v)=>Wn(
+    t,a,p,v),needsServerFsync:()=>l.pause(Wr),term:c,loginOverdue:async p=>{F??=fn(N(t),["PING"]).then(v=>v.kind==="denied"&&v.message.startsWith("NOAUTH")),!(!await F||
+    p.hasLoggedIn)&&(p.refuse("NOAUTH Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-rea\
+    ding",1,"the server dropped a client that does not read its replies"),ended:p=>m.delete(p)},ys=(p,v)=>{h.prepare();let lt=new Oe(p,v,ms);if(m.add(lt),m.size<=r)
     return;lt.refuse("ERR max number of clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${r} clients. Raise resources.gateway.memor\
-    y`)},gs=await Promise.all(["master","read"].map(u=>Ln(n[u],i,g=>ys(g,u)))),vs=setInterval(()=>{F=void 0,B.tick();for(let u of b)u.tick()},Me).unref();return{drain:()=>new Promise(
-    u=>f.drain(u)),refused:()=>o.refused,fsyncs:()=>l.replacesServerFsync,fsyncEvents:d,metrics:()=>[E("relay_connections","Open client connections.",b.size),E("rel\
-    ay_held_bytes","Bytes of buffered requests and replies.",k.used),E("relay_unconfirmed_seconds","Time since the oldest unconfirmed reply arrived.",f.waitedMs/1e3),
-    A("relay_shared_commands_total","Commands that were sent on a server connection that several clients share.",B.commands),...o.metrics],close:()=>{clearInterval(
-    vs);for(let u of gs)u.close();f.close(),p.close();for(let u of b)u.close()}}}var ps=require("node:net");var Hr={downAfter:L("DOWN_AFTER_MS",1,100),failoverTimeout:L("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Wr("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:L("WHE\
+    y`)},gs=await Promise.all(["master","read"].map(p=>Ln(n[p],i,v=>ys(v,p)))),vs=setInterval(()=>{F=void 0,B.tick();for(let p of m)p.tick()},Me).unref();return{drain:()=>new Promise(
+    p=>h.drain(p)),refused:()=>o.refused,fsyncs:()=>l.replacesServerFsync,fsyncEvents:d,metrics:()=>[A("relay_connections","Open client connections.",m.size),A("rel\
+    ay_held_bytes","Bytes of buffered requests and replies.",R.used),A("relay_unconfirmed_seconds","Time since the oldest unconfirmed reply arrived.",h.waitedMs/1e3),
+    T("relay_shared_commands_total","Commands that were sent on a server connection that several clients share.",B.commands),...o.metrics],close:()=>{clearInterval(
+    vs);for(let p of gs)p.close();h.close(),u.close();for(let p of m)p.close()}}}var ps=require("node:net");var Hr={downAfter:L("DOWN_AFTER_MS",1,100),failoverTimeout:L("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Yr("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:L("WHE\
     N_EMPTY_AFTER",1e3),whenAbandonedAfter:L("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:i=>i,read:i=>i.number("MIN_REPLICAS",0,99)},maxLag:L(
     "MAX_LAG",1e3),flowControl:P("FLOW_CONTROL"),strict:P("STRICT"),holdsReplies:P("HOLDS_REPLIES"),syncsWrites:P("SYNCS_WRITES"),detectNodeLoss:P("DETECT_NODE_LOSS"),
     switchOverOnSlowDisk:P("SWITCH_OVER_ON_SLOW_DISK"),grace:L("GRACE",1e3,1)};function L(i,e,t=0){return{variable:i,write:n=>n/e,read:n=>n.number(i,t,864e5/e)*e}}function P(i){
-    return{variable:i,write:e=>e?"yes":"no",read:e=>e.oneOf(i,["yes","no"])==="yes"}}function Wr(i,e){return{variable:i,write:t=>t,read:t=>t.oneOf(i,e)}}var Pc=Object.
+    return{variable:i,write:e=>e?"yes":"no",read:e=>e.oneOf(i,["yes","no"])==="yes"}}function Yr(i,e){return{variable:i,write:t=>t,read:t=>t.oneOf(i,e)}}var Bc=Object.
     keys(Hr);var ct=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function hs(i,e){let t=new dt(i),n=e(t);if(t.problems.
     length>0)throw new ct(t.problems);return n}var dt=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="\
     a single non-empty line"){return this.checked(e,s=>t.test(s),n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){
     let s=r=>/^\d{1,9}$/.test(r)&&Number(r)>=t&&Number(r)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?
-    void 0:t}hosts(e){let t=s=>at(s).length>0&&at(s).every(Yr),n=at(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.
+    void 0:t}hosts(e){let t=s=>at(s).length>0&&at(s).every(Vr),n=at(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.
     push(`${e} must name at most ${99} hosts, got ${n.length}`),n}addresses(e,t){let n=r=>r.split(",").map(o=>wt(o.trim(),t)),s=this.checked(e,r=>n(r).every(Boolean),
     "addresses 'host:port', separated by commas");return n(s).filter(r=>r!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.
-    push(`${e} must be ${n}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function at(i){return i.split(" ").filter(e=>e!=="")}function Yr(i){return(0,ps.isIP)(
+    push(`${e} must be ${n}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function at(i){return i.split(" ").filter(e=>e!=="")}function Vr(i){return(0,ps.isIP)(
     i)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(i)}function fs(i){return hs(i,e=>{let t=e.text("BIND"),n=e.oneOf("HOLDS_REPLIES",["yes","no"])==="yes";return{bind:t==="*"?void 0:t,runDir:e.path("RUN_DIR"),holdsReplies:n,
     engine:n?e.oneOf("ENGINE",["redis","valkey"]):void 0,dataDir:n?e.path("DATA_DIR"):"",maxStaleMs:e.has("MAX_READ_STALENESS_MS")?e.number("MAX_READ_STALENESS_MS",
-    1):0,bufferBytes:n?e.number("RELAY_BUFFER_BYTES",1):0,relayConnections:n?e.number("RELAY_CONNECTIONS",1):0,tls:e.has("TLS_CLIENTS")?Vr(e):void 0,front:e.has("SE\
-    NTINELS")?Kr(e):void 0}})}function Vr(i){return{clients:i.oneOf("TLS_CLIENTS",["none","optional","required"]),transition:i.has("TLS_TRANSITION")?i.oneOf("TLS_TR\
+    1):0,bufferBytes:n?e.number("RELAY_BUFFER_BYTES",1):0,relayConnections:n?e.number("RELAY_CONNECTIONS",1):0,tls:e.has("TLS_CLIENTS")?qr(e):void 0,front:e.has("SE\
+    NTINELS")?Kr(e):void 0}})}function qr(i){return{clients:i.oneOf("TLS_CLIENTS",["none","optional","required"]),transition:i.has("TLS_TRANSITION")?i.oneOf("TLS_TR\
     ANSITION",["accept","prefer"]):void 0}}function Kr(i){return{maxConnections:i.number("FRONT_CONNECTIONS",1),members:{servers:i.hosts("SERVERS"),sentinels:i.hosts(
     "SENTINELS")},external:i.has("EXTERNAL_HOST")?{host:i.text("EXTERNAL_HOST"),firstPort:i.port("EXTERNAL_FIRST_PORT"),maxConnections:i.number("EXTERNAL_CONNECTION\
-    S",1)}:void 0}}async function zr(){process.once("SIGTERM",()=>process.exit(0));let i=fs(process.env),e=await an(i),t=i.holdsReplies?await ls(Jr(i),Q("gateway")):void 0,n=()=>[
-    ...dn(e),...t?.metrics()??[]],s=r=>t&&r.path===gt?t.drain().then(()=>({status:200,body:"drained"})):t&&r.path===vt?Xr(r,t,()=>t.refused()+cn(e)):{status:404,body:"\
-    not found"};await Lt({port:ht,host:i.bind,get:{"/livez":()=>Pt(),"/metrics":()=>Bt(Ft("redis_sentinel_gateway_",n()))},post:s})}function Xr({response:i},e,t){let n=t(),
+    S",1)}:void 0}}async function Xr(){process.once("SIGTERM",()=>process.exit(0));let i=fs(process.env),e=await an(i),t=i.holdsReplies?await ls(Qr(i),Q("gateway")):void 0,n=()=>[
+    ...dn(e),...t?.metrics()??[]],s=r=>t&&r.path===gt?t.drain().then(()=>({status:200,body:"drained"})):t&&r.path===vt?Jr(r,t,()=>t.refused()+cn(e)):{status:404,body:"\
+    not found"};await Lt({port:ht,host:i.bind,get:{"/livez":()=>Pt(),"/metrics":()=>Bt(Ft("redis_sentinel_gateway_",n()))},post:s})}function Jr({response:i},e,t){let n=t(),
     s=()=>{i.write(`${t()>n?"!":""}${e.fsyncs()?"f":"."}`),n=t()},r=setInterval(s,1e3);e.fsyncEvents.on("change",s),i.once("close",()=>{clearInterval(r),e.fsyncEvents.
-    off("change",s)}),s()}function Jr(i){let{bind:e,runDir:t,dataDir:n,engine:s,maxStaleMs:r,bufferBytes:o,relayConnections:a,tls:c}=i;return{serverSocket:(0,G.join)(
+    off("change",s)}),s()}function Qr(i){let{bind:e,runDir:t,dataDir:n,engine:s,maxStaleMs:r,bufferBytes:o,relayConnections:a,tls:c}=i;return{serverSocket:(0,G.join)(
     t,yt),host:e,ports:{master:6379,read:z,member:pt},accessFile:(0,G.join)(t,ft),termFile:(0,G.join)(t,mt),aofDir:(0,G.join)(n,"redis",St),engine:s,maxStaleMs:r,bufferBytes:o,
-    maxConnections:a,tls:c&&te(c,t)}}zr().catch(i=>{console.error(i.message),process.exit(2)});
+    maxConnections:a,tls:c&&te(c,t)}}Xr().catch(i=>{console.error(i.message),process.exit(2)});
 immutable: true
 ---
 apiVersion: v1

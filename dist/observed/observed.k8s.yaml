@@ -745,13 +745,13 @@ metadata:
       ConfigMap/observed-agent-a16e8c04
       ConfigMap/observed-agent-63b25d4d
       ConfigMap/observed-config-27c61d2b
-      ConfigMap/observed-gateway-b0eb9602
+      ConfigMap/observed-gateway-ff8e229c
       ConfigMap/observed-internal-auth-b2f090bc
       ConfigMap/observed-proxy-62dee08c
       ConfigMap/observed-verify-7e9ac08a
       ConfigMap/observed-verify-cfb0f548
       Job.batch/observed-internal-auth-d29304c7
-      Job.batch/observed-verify-df79dfab
+      Job.batch/observed-verify-1fe7deec
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1281,7 +1281,7 @@ spec:
               - configMap:
                   name: observed-agent-63b25d4d
               - configMap:
-                  name: observed-gateway-b0eb9602
+                  name: observed-gateway-ff8e229c
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -5264,7 +5264,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-df79dfab
+  name: observed-verify-1fe7deec
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5277,7 +5277,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-d717158c observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-831b59cb observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

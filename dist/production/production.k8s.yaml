@@ -700,12 +700,12 @@ metadata:
       ConfigMap/production-agent-a16e8c04
       ConfigMap/production-agent-63b25d4d
       ConfigMap/production-config-1b416625
-      ConfigMap/production-gateway-b0eb9602
+      ConfigMap/production-gateway-ff8e229c
       ConfigMap/production-internal-auth-b2f090bc
       ConfigMap/production-verify-7e9ac08a
       ConfigMap/production-verify-cfb0f548
       Job.batch/production-internal-auth-72d3f214
-      Job.batch/production-verify-1bd396ce
+      Job.batch/production-verify-d3480a74
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1184,7 +1184,7 @@ spec:
               - configMap:
                   name: production-agent-63b25d4d
               - configMap:
-                  name: production-gateway-b0eb9602
+                  name: production-gateway-ff8e229c
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1489,7 +1489,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-1bd396ce
+  name: production-verify-d3480a74
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1502,7 +1502,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-35871d86
+        cdk8s-redis-sentinel/verifies: production-6d408694
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -844,13 +844,13 @@ metadata:
       ConfigMap/quickstart-agent-63b25d4d
       ConfigMap/quickstart-auth-b2f090bc
       ConfigMap/quickstart-config-afa35214
-      ConfigMap/quickstart-gateway-b0eb9602
+      ConfigMap/quickstart-gateway-ff8e229c
       ConfigMap/quickstart-internal-auth-b2f090bc
       ConfigMap/quickstart-verify-7e9ac08a
       ConfigMap/quickstart-verify-cfb0f548
       Job.batch/quickstart-auth-c568157f
       Job.batch/quickstart-internal-auth-091cb2c8
-      Job.batch/quickstart-verify-17bbf6ee
+      Job.batch/quickstart-verify-5b3c68fa
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1332,7 +1332,7 @@ spec:
               - configMap:
                   name: quickstart-agent-63b25d4d
               - configMap:
-                  name: quickstart-gateway-b0eb9602
+                  name: quickstart-gateway-ff8e229c
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1639,7 +1639,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-17bbf6ee
+  name: quickstart-verify-5b3c68fa
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1652,7 +1652,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-3a504e0a
+        cdk8s-redis-sentinel/verifies: quickstart-5d24d9d8
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

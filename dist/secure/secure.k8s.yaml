@@ -721,12 +721,12 @@ metadata:
       ConfigMap/secure-agent-a16e8c04
       ConfigMap/secure-agent-63b25d4d
       ConfigMap/secure-config-e5055f47
-      ConfigMap/secure-gateway-b0eb9602
+      ConfigMap/secure-gateway-ff8e229c
       ConfigMap/secure-internal-auth-b2f090bc
       ConfigMap/secure-verify-7e9ac08a
       ConfigMap/secure-verify-cfb0f548
       Job.batch/secure-internal-auth-2b5530a2
-      Job.batch/secure-verify-48cb3d0e
+      Job.batch/secure-verify-b7a1a8ff
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1281,7 +1281,7 @@ spec:
               - configMap:
                   name: secure-agent-63b25d4d
               - configMap:
-                  name: secure-gateway-b0eb9602
+                  name: secure-gateway-ff8e229c
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1608,7 +1608,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-48cb3d0e
+  name: secure-verify-b7a1a8ff
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1621,7 +1621,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-04c31436
+        cdk8s-redis-sentinel/verifies: secure-302f4909
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -6,6 +6,7 @@ import type { KeyWatch, RelayHost, Witness } from './host.js';
 const TICK_MS = 100;
 /** Reads whose check takes longer wait for a confirmation instead. */
 const MAX_CHECK_MS = 250;
+const LATE_WITNESS_MS = 10;
 const RETRY_MS = 1000;
 /** Watching the keys slows down writes, so it ends after this time or this many changes without a read. */
 const IDLE_MS = 10_000;
@@ -31,7 +32,8 @@ interface Watch {
   readonly term: string;
   readonly required: number;
   readonly keys: KeyWatch;
-  readonly witnesses: readonly Witness[];
+  /** The fastest come first. */
+  readonly witnesses: Witness[];
   readonly changed: ChangedKeys;
   readonly checks: Set<Check>;
   readonly unchecked: Read[];
@@ -143,21 +145,31 @@ export class CleanReads {
     if (asksPeers) this.askPeers(watch, step);
   }
 
-  /** Calls `done` once. */
-  private askPeers(watch: Watch, done: (isProven: boolean) => void): void {
+  /**
+   * Asks the fastest peers, and the others too if those fail or are late. Calls `done` once.
+   * @param count the number of peers to ask at first
+   */
+  private askPeers(watch: Watch, done: (isProven: boolean) => void, count = watch.required): void {
     const { witnesses, term, required } = watch;
     const sentAt = this.host.now();
     const terms: (string | undefined)[] = [];
+    const unasked = [...witnesses];
     let isProven = false;
-    for (const witness of witnesses) {
+    const askOthers = () => {
+      if (!isProven && this.watch === watch) for (const witness of unasked.splice(0)) ask(witness);
+    };
+    const ask = (witness: Witness) =>
       witness.ask((reported) => {
         if (isProven) return;
         terms.push(reported);
+        if (reported === term) witnesses.unshift(...witnesses.splice(witnesses.indexOf(witness), 1));
         isProven = isStillInTerm(terms, term, required);
         if (isProven) watch.witnessedAt = Math.max(watch.witnessedAt, sentAt);
         if (isProven || terms.length === witnesses.length) done(isProven);
+        else if (reported !== term) askOthers();
       });
-    }
+    for (const witness of unasked.splice(0, count)) ask(witness);
+    if (unasked.length > 0) this.host.after(LATE_WITNESS_MS, askOthers);
   }
 
   private finish(watch: Watch, check: Check): void {
@@ -185,7 +197,8 @@ export class CleanReads {
       if (oldest && host.now() - oldest.since >= MAX_CHECK_MS) this.fail();
       else if (host.now() - watch.usedAt >= IDLE_MS || this.changesSinceRead > IDLE_CHANGES) this.stop();
       else {
-        if (host.maxStaleMs > 0) this.askPeers(watch, () => {});
+        // This renews `witnessedAt`, keeps all connections open, and finds the fastest peers.
+        this.askPeers(watch, () => {}, Infinity);
         this.tick(watch);
       }
     });

@@ -289,6 +289,13 @@ describe('a read', () => {
     expect(host.outstanding()).toEqual(['']);
   });
 
+  it('asks a second peer only if the first is late', () => {
+    const host = watching().read('a', 'key').sync().advance(9);
+    expect(host.witnessRequests).toHaveLength(1);
+    host.advance(1).witnessRequests[1]?.('term');
+    expect(host.takeEvents()).toBe('key clean');
+  });
+
   it('is held if its key has changed, until a later marker is confirmed', () => {
     const host = watching().hold('b').read('a', 'key').read('a', 'other');
     host.changed(['key']);

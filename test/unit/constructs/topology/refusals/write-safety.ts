@@ -32,6 +32,24 @@ export const WRITE_SAFETY: readonly Refusal[] = [
     message: /must be false in the \w+ profile\. Set 'profile: durable', or remove 'detectNodeLoss'/,
   })),
   {
+    fault: 'maxReadStaleness without a relay',
+    props: { profile: Profile.ASYNC, maxReadStaleness: ms(100) },
+    path: ['maxReadStaleness'],
+    message: /must not be set in the async profile\. Remove it, or set 'profile: durable'/,
+  },
+  ...[0, 1001].map((value) => ({
+    fault: `a maxReadStaleness of ${value} ms`,
+    props: { maxReadStaleness: ms(value) },
+    path: ['maxReadStaleness'],
+    message: new RegExp(`must be 10 to 1000 ms, got ${value} ms`),
+  })),
+  {
+    fault: 'SWAPDB under another name',
+    props: { redisConfig: { 'rename-command': ['FLUSHALL ""', 'swapdb exchange'] } },
+    path: ['redisConfig', 'rename-command'],
+    message: /must not give SWAPDB another name, got 'swapdb exchange'/,
+  },
+  {
     fault: 'a maxLag that has no effect',
     props: { profile: Profile.ASYNC, writeSafety: { minReplicasToWrite: 0, maxLag: s(2) } },
     path: ['writeSafety', 'maxLag'],
