@@ -1,7 +1,14 @@
 import type { KeyWatch, Witness } from '../../src/programs/gateway/drive/host.js';
 import { keyOfEntry } from './history.js';
 import { COMMANDS } from './network.js';
-import type { SimulatedRelay } from './relay.js';
+import type { Process } from './process.js';
+import type { SimulatedServer } from './server.js';
+
+interface Gateway extends Process {
+  readonly server: SimulatedServer;
+  readonly term?: string;
+  dial(onClosed: () => void): { toServer(run: () => void): void; toRelay(run: () => void): unknown; close(): void };
+}
 
 /** Reports arrive this much later than the replies on other connections, so that a relay which does not sync fails. */
 const REPORT_DELAY_MS = 2;
@@ -12,7 +19,7 @@ export class SimulatedKeyWatch implements KeyWatch {
   private hasSynced = false;
 
   constructor(
-    private readonly gateway: SimulatedRelay,
+    private readonly gateway: Gateway,
     private readonly changed: (keys?: readonly string[]) => void,
   ) {
     this.connection = gateway.dial(() => {
@@ -43,21 +50,21 @@ export class SimulatedKeyWatch implements KeyWatch {
     const { gateway } = this;
     const { life } = gateway;
     this.connection.toRelay(() =>
-      gateway.world.events.after(REPORT_DELAY_MS, () => gateway.receive(run, undefined, life)),
+      gateway.server.world.events.after(REPORT_DELAY_MS, () => gateway.receive(run, undefined, life)),
     );
   }
 }
 
 export class SimulatedWitness implements Witness {
   constructor(
-    private readonly gateway: SimulatedRelay,
-    private readonly peer: SimulatedRelay,
+    private readonly gateway: Gateway,
+    private readonly peer: Gateway,
   ) {}
 
   ask(done: (term?: string) => void): void {
     const { gateway, peer } = this;
     const { life } = gateway;
-    const since = gateway.world.events.now;
+    const since = gateway.server.world.events.now;
     const reply = () => {
       const { term } = peer;
       peer.send(gateway.host, () => gateway.receive(() => done(term), undefined, life), since);

@@ -43,7 +43,7 @@ async function deployOld(purpose: string, keys: object, user = 'default') {
   const start = async (profile?: string) => {
     edit({ profile });
     await shell.must(example('CHANGELOG.md', 'diff dist/ --cluster', FOR_FILES), { failures: [1] });
-    const [apply = '', status = ''] = example('CHANGELOG.md', 'kubectl apply -f dist/\nnpx', FOR_FILES).split('\n');
+    const [apply = '', status = ''] = example('CHANGELOG.md', 'status production', FOR_FILES).split('\n');
     await shell.must(apply);
     await shell.until(status, /^production: healthy/);
     await shell.must(example('CHANGELOG.md', 'prune production'));

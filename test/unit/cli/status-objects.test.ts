@@ -156,7 +156,14 @@ test.each(['StatefulSet cache', 'Deployment cache-proxy', 'Deployment cache-arch
 test('a StatefulSet with too many pods is reported instead of its surplus pods', async () => {
   const { pods } = observed();
   const problem = { kind: 'without-node', why: "3 node(s) didn't match pod anti-affinity rules" } as const;
-  const surplus = { ...(pods[0] as ObservedPod), name: 'cache-3', ready: false, agent: undefined, problem };
+  const surplus = {
+    ...(pods[0] as ObservedPod),
+    name: 'cache-3',
+    node: undefined,
+    ready: false,
+    agent: undefined,
+    problem,
+  };
   expect(await findings(patched('StatefulSet cache', { replicas: 4 }), { pods: [...pods, surplus] })).toMatchObject([
     {
       message: expect.stringContaining('is scaled to 4, but the topology has 3 servers'),

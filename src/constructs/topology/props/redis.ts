@@ -299,7 +299,7 @@ function* directiveRules(
       if (hidesSwap(renamed)) {
         yield {
           path,
-          message: `'redisConfig.rename-command' must not give SWAPDB another name, got '${renamed}'. Disable it with 'SWAPDB ""', or remove this entry. The relay must notice each swap.`,
+          message: `'redisConfig' must not give SWAPDB another name in 'rename-command', got '${renamed}'. Remove this entry, or disable the command with 'SWAPDB ""'. The relay must notice each swap.`,
         };
       }
       const needed = neededCommand(renamed);

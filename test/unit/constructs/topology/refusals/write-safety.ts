@@ -47,7 +47,7 @@ export const WRITE_SAFETY: readonly Refusal[] = [
     fault: 'SWAPDB under another name',
     props: { redisConfig: { 'rename-command': ['FLUSHALL ""', 'swapdb exchange'] } },
     path: ['redisConfig', 'rename-command'],
-    message: /must not give SWAPDB another name, got 'swapdb exchange'/,
+    message: /must not give SWAPDB another name in 'rename-command', got 'swapdb exchange'/,
   },
   {
     fault: 'a maxLag that has no effect',
