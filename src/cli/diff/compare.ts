@@ -50,6 +50,7 @@ const GUARANTEES: readonly DiffRule[] = [
   lossRule('agent STRICT, GATEWAY_PORT', 'A failure of the master', masterFailureLoss),
   lossRule('agent MIN_REPLICAS, MAX_LAG', 'A partition that isolates the master', isolationLoss),
   lossRule('redis.conf appendonly, appendfsync, save', 'A power failure of all nodes', powerFailureLoss),
+  rule('gateway MAX_READ_STALENESS_MS', readStaleness, (to, from) => `A read from the master ${to} (before: ${from})`),
   rule('agent MIN_REPLICAS', writeCondition, (to, from) => `The master ${to} (before: ${from})`),
   settingRule('STRICT', (to) =>
     to === 'yes'
@@ -122,6 +123,13 @@ function isolationLoss(topology: TopologyManifest): string {
     return 'all writes until the partition heals, if enough replicas are isolated with it';
   }
   return `up to ${Number(topology.setting('MAX_LAG')) + LAG_MARGIN_SECONDS} s of writes`;
+}
+
+function readStaleness({ isDurable, pod }: TopologyManifest): string | undefined {
+  if (!isDurable) return undefined;
+  const variables = [...(pod?.initContainers ?? []), ...(pod?.containers ?? [])].flatMap(({ env = [] }) => env);
+  const ms = variables.find(({ name }) => name === 'MAX_READ_STALENESS_MS')?.value;
+  return ms === undefined ? 'is never stale' : `can be ${ms} ms stale after a failover`;
 }
 
 function writeCondition(topology: TopologyManifest): string | undefined {

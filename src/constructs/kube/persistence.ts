@@ -6,6 +6,7 @@ export interface AppendOnlyOptions {
   /**
    * The fsync policy of the append-only file. With `everysec`, a power failure loses up to one second of writes, and a
    * process crash loses none. `always` syncs before each reply, so the latency of the disk limits write throughput.
+   * In the durable profile, the master's relay usually runs that fsync.
    * @default - `always` with the durable profile, and `everysec` with the async profile
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/
    */

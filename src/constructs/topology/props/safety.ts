@@ -140,7 +140,7 @@ export function* stalenessRules({ maxReadStaleness, profile }: SafetySettings & 
   } else if (!isWithin(ms, 10, 1000)) {
     yield {
       path,
-      message: `'maxReadStaleness' must be 10 to 1000 ms, got ${ms} ms. Use a value such as 100ms, or remove it to allow no stale read. A longer time makes no read faster.`,
+      message: `'maxReadStaleness' must be 10 to 1000 ms, got ${ms} ms. Use a value such as 100ms, or remove it to allow no stale read.`,
     };
   }
 }

@@ -137,6 +137,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
       gauge('relay_connections', 'Open client connections.', sessions.size),
       gauge('relay_held_bytes', 'Bytes of buffered requests and replies.', budget.used),
       gauge('relay_unconfirmed_seconds', 'Time since the oldest unconfirmed reply arrived.', relay.waitedMs / 1000),
+      gauge('relay_fsyncs', "Whether the relay fsyncs the master's file instead of the server.", Number(file.replacesServerFsync)),
       counter(
         'relay_shared_commands_total',
         'Commands that were sent on a server connection that several clients share.',

@@ -42,6 +42,7 @@ export const CASES: readonly Case[] = [
     'danger',
     /TLS: stage 4 of 4 .* follows stage 0 .* skips a stage/,
   ],
+  ['stale reads', '', 'maxReadStaleness: 100ms', 'guarantees', 'change', /can be 100 ms stale .*before: is never stale/],
   ['TLS in steps', ASYNC, `${ASYNC}tls: { secret: {}, transition: accept }`, 'topology', 'change', /TLS: stage 1 of 4/],
   ['TLS for clients too early', tls('accept'), tls('prefer'), 'topology', 'danger', /skips a stage/],
   ['TLS for the clients of durable', durableTls('accept'), durableTls('prefer'), 'topology', 'change', /stage 3 of 4/],
