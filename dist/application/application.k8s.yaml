@@ -696,11 +696,11 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-e32ad6e3
-      ConfigMap/application-agent-a16e8c04
-      ConfigMap/application-agent-63b25d4d
+      ConfigMap/application-agent-2f699d12
+      ConfigMap/application-agent-d3651222
+      ConfigMap/application-agent-19c6f48d
       ConfigMap/application-config-1b416625
-      ConfigMap/application-gateway-ff8e229c
+      ConfigMap/application-gateway-bd6f246f
       ConfigMap/application-internal-auth-b2f090bc
       Job.batch/application-internal-auth-a386b238
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -1174,13 +1174,13 @@ spec:
               - configMap:
                   name: application-config-1b416625
               - configMap:
-                  name: application-agent-e32ad6e3
+                  name: application-agent-2f699d12
               - configMap:
-                  name: application-agent-a16e8c04
+                  name: application-agent-d3651222
               - configMap:
-                  name: application-agent-63b25d4d
+                  name: application-agent-19c6f48d
               - configMap:
-                  name: application-gateway-ff8e229c
+                  name: application-gateway-bd6f246f
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -832,9 +832,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-e32ad6e3
-      ConfigMap/cache-agent-a16e8c04
-      ConfigMap/cache-agent-63b25d4d
+      ConfigMap/cache-agent-2f699d12
+      ConfigMap/cache-agent-d3651222
+      ConfigMap/cache-agent-19c6f48d
       ConfigMap/cache-auth-b2f090bc
       ConfigMap/cache-config-a6eff072
       ConfigMap/cache-internal-auth-b2f090bc
@@ -842,7 +842,7 @@ metadata:
       ConfigMap/cache-verify-cfb0f548
       Job.batch/cache-auth-7bcbb66a
       Job.batch/cache-internal-auth-f3457367
-      Job.batch/cache-verify-4b7e1f9d
+      Job.batch/cache-verify-44093384
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -1241,11 +1241,11 @@ spec:
               - configMap:
                   name: cache-config-a6eff072
               - configMap:
-                  name: cache-agent-e32ad6e3
+                  name: cache-agent-2f699d12
               - configMap:
-                  name: cache-agent-a16e8c04
+                  name: cache-agent-d3651222
               - configMap:
-                  name: cache-agent-63b25d4d
+                  name: cache-agent-19c6f48d
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1540,7 +1540,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-4b7e1f9d
+  name: cache-verify-44093384
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1553,7 +1553,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-d2815d46
+        cdk8s-redis-sentinel/verifies: cache-939ee56b
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

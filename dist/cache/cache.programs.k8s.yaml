@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-agent-e32ad6e3
+  name: cache-agent-2f699d12
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program d7f47d21, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 5eb77d28, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -1060,8 +1060,8 @@ data:
     let{observed:e,transport:n,clock:r,plan:s}=this.context,{run:o}=e.server,i=this.wanted,a=s.holdsReplies?void 0:this.configured,d=this.sent&&this.sent.run===o?this.
     sent.policy:a;if(d===i||!n.localServer||o===void 0||r.now()<this.retryAt)return d;let c=n.localServer.request(["CONFIG","SET","appendfsync",i],sM),l={run:o,policy:i,
     done:c.then(({kind:u})=>{u==="reply"||!l||(l.policy=void 0,this.retryAt=r.now()+oM)})};return this.sent=l,i}async withServerFsync(e){this.marks++,this.apply(),await this.
-    sent?.done,await e(),this.marks--,this.apply()}get wanted(){return this.marks===0&&this.isLeftToRelay()?"no":this.configured==="always"||Y(this.context.observed).
-    some(({holdsReplies:e})=>e)?"always":this.configured}};var wy=5e3,ps=2e3,iM="keep-settings",Qi=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Ji.readFileSync)((0,fs.join)(s.configDir,
+    sent?.done,(!this.context.plan.holdsReplies||this.sent?.policy==="always")&&await e(),this.marks--,this.apply()}get wanted(){return this.marks===0&&this.isLeftToRelay()?
+    "no":this.configured==="always"||Y(this.context.observed).some(({holdsReplies:e})=>e)?"always":this.configured}};var wy=5e3,ps=2e3,iM="keep-settings",Qi=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Ji.readFileSync)((0,fs.join)(s.configDir,
     i),"utf8");r.hasServer&&(this.expectedServer=nm(o("redis.conf"))),this.expectedServer?.get("appendonly")==="yes"&&(this.fsync=new zi(e,`${this.expectedServer.get(
     "appendfsync")}`,()=>n.isFsyncLeftToRelay())),r.hasSentinel&&(this.expectedSentinel=rm(o("sentinel.conf"),s.quorum))}context;host;checks=new Q(wy);changes=new Map;expectedServer;expectedSentinel;fsync;wasRemoved=!1;get status(){
     let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,...r})=>{let s=r.isRestored?ts*1e3:2*wy;return e-n<s?[r]:[]})}tick(e){let n=this.
@@ -1078,7 +1078,6 @@ data:
     includes("s_down")&&await this.checkSentinelLogin(s)}let d=i.kind==="error"&&i.message.includes("No such master"),c=d&&this.wasRemoved;this.wasRemoved=d,c&&await this.
     handle({setting:"monitor",found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelLogin(e){let{settings:n,passwords:r}=this.context,s=await(0,ms.readFile)(
     (0,fs.join)(n.dataDir,"sentinel","sentinel.conf"),"utf8"),o=[r.used,r.accepted??r.used].map(i=>pe("sentinel",i));for(let i of["user","password"]){let a=i==="use\
-    r"?"auth-user":"auth-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",l=c]=o.map(f=>f[i]);if([c,l].some(f=>[f,Mt(f)].includes(d)))continue;
 immutable: true
 ---
 apiVersion: v1
@@ -1095,9 +1094,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-agent-a16e8c04
+  name: cache-agent-d3651222
 data:
   agent.cjs.part2: |
+    r"?"auth-user":"auth-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",l=c]=o.map(f=>f[i]);if([c,l].some(f=>[f,Mt(f)].includes(d)))continue;
     let u=["SENTINEL","SET",n.masterName,a,c],p={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(p,()=>e.runAll([u],ps))}}async monitorAgain(){
     let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,fs.join)(e,"sentinel","sentinel.conf"),i=this.context.observed.sentinels.get(this.context.
     plan.nearest)?.view,a=this.context.clock.now();if(i){let{currentEpoch:d}=Yo(await(0,ms.readFile)(o,"utf8"),n),c=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,`\
@@ -2146,7 +2146,6 @@ data:
     volume yet. See its log.");let{phase:s}=r.incarnation;return{...r,known:e,own:n?.member.report,peers:Object.values(e.agents).map(({report:o})=>o),info:e.server.
     state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function dw(t,e){let n=await Ve(t),r=({info:s})=>s?.linkUp&&
     s.offset<e;for(let s=0;r(n)&&s<QP;s+=Cs)await(0,aw.setTimeout)(Cs),n=await Ve(t);return n}async function td(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=JP(
-    t,e),d=a?await ZP(t,a):await eI(t,e,n),c=d?.epoch?{...d,lineage:r.epochRecord?.term.lineage}:void 0,l=(0,ed.join)(t.dataDir,"redis"),u=(await er(l)).map(async({
 immutable: true
 ---
 apiVersion: v1
@@ -2163,9 +2162,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-agent-63b25d4d
+  name: cache-agent-19c6f48d
 data:
   agent.cjs.part3: |
+    t,e),d=a?await ZP(t,a):await eI(t,e,n),c=d?.epoch?{...d,lineage:r.epochRecord?.term.lineage}:void 0,l=(0,ed.join)(t.dataDir,"redis"),u=(await er(l)).map(async({
     name:f})=>({name:f,bytes:await is(l,[f])})),p=s?.term.isWritable?"master":"head";return{state:Go(JSON.stringify([c,i,o.map(({ordinal:f})=>f)])),server:s?.isLeading?
     p:r.server.state==="running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:c,kept:await Promise.all(u)}}function JP({
     ordinal:t},{known:e,own:n,info:r}){let{epochRecord:s,server:o}=e;if(!s||!r||r.loading||o.run===void 0)return;let{epoch:i=0,stream:a,file:d}=n?.position??on(s,t,

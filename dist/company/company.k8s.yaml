@@ -865,18 +865,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-e32ad6e3
-      ConfigMap/company-agent-a16e8c04
-      ConfigMap/company-agent-63b25d4d
+      ConfigMap/company-agent-2f699d12
+      ConfigMap/company-agent-d3651222
+      ConfigMap/company-agent-19c6f48d
       ConfigMap/company-auth-b2f090bc
       ConfigMap/company-config-1b416625
-      ConfigMap/company-gateway-ff8e229c
+      ConfigMap/company-gateway-bd6f246f
       ConfigMap/company-internal-auth-b2f090bc
       ConfigMap/company-verify-7e9ac08a
       ConfigMap/company-verify-cfb0f548
       Job.batch/company-auth-bd7d073d
       Job.batch/company-internal-auth-8606f81c
-      Job.batch/company-verify-e0eb14c4
+      Job.batch/company-verify-c813520e
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1378,13 +1378,13 @@ spec:
               - configMap:
                   name: company-config-1b416625
               - configMap:
-                  name: company-agent-e32ad6e3
+                  name: company-agent-2f699d12
               - configMap:
-                  name: company-agent-a16e8c04
+                  name: company-agent-d3651222
               - configMap:
-                  name: company-agent-63b25d4d
+                  name: company-agent-19c6f48d
               - configMap:
-                  name: company-gateway-ff8e229c
+                  name: company-gateway-bd6f246f
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1697,7 +1697,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-e0eb14c4
+  name: company-verify-c813520e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1710,7 +1710,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-13e8b639
+        cdk8s-redis-sentinel/verifies: company-7bcb14fa
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -715,16 +715,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-e32ad6e3
-      ConfigMap/development-agent-a16e8c04
-      ConfigMap/development-agent-63b25d4d
+      ConfigMap/development-agent-2f699d12
+      ConfigMap/development-agent-d3651222
+      ConfigMap/development-agent-19c6f48d
       ConfigMap/development-config-afa35214
-      ConfigMap/development-gateway-ff8e229c
+      ConfigMap/development-gateway-bd6f246f
       ConfigMap/development-internal-auth-b2f090bc
       ConfigMap/development-verify-7e9ac08a
       ConfigMap/development-verify-cfb0f548
       Job.batch/development-internal-auth-befa4f38
-      Job.batch/development-verify-dcce36cc
+      Job.batch/development-verify-954135fd
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1198,13 +1198,13 @@ spec:
               - configMap:
                   name: development-config-afa35214
               - configMap:
-                  name: development-agent-e32ad6e3
+                  name: development-agent-2f699d12
               - configMap:
-                  name: development-agent-a16e8c04
+                  name: development-agent-d3651222
               - configMap:
-                  name: development-agent-63b25d4d
+                  name: development-agent-19c6f48d
               - configMap:
-                  name: development-gateway-ff8e229c
+                  name: development-gateway-bd6f246f
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1509,7 +1509,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-dcce36cc
+  name: development-verify-954135fd
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1522,7 +1522,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-2ba790be
+        cdk8s-redis-sentinel/verifies: development-3c23854f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -741,17 +741,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-e32ad6e3
-      ConfigMap/observed-agent-a16e8c04
-      ConfigMap/observed-agent-63b25d4d
+      ConfigMap/observed-agent-2f699d12
+      ConfigMap/observed-agent-d3651222
+      ConfigMap/observed-agent-19c6f48d
       ConfigMap/observed-config-27c61d2b
-      ConfigMap/observed-gateway-ff8e229c
+      ConfigMap/observed-gateway-bd6f246f
       ConfigMap/observed-internal-auth-b2f090bc
       ConfigMap/observed-proxy-62dee08c
       ConfigMap/observed-verify-7e9ac08a
       ConfigMap/observed-verify-cfb0f548
       Job.batch/observed-internal-auth-d29304c7
-      Job.batch/observed-verify-1fe7deec
+      Job.batch/observed-verify-afccbfe2
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1275,13 +1275,13 @@ spec:
               - configMap:
                   name: observed-config-27c61d2b
               - configMap:
-                  name: observed-agent-e32ad6e3
+                  name: observed-agent-2f699d12
               - configMap:
-                  name: observed-agent-a16e8c04
+                  name: observed-agent-d3651222
               - configMap:
-                  name: observed-agent-63b25d4d
+                  name: observed-agent-19c6f48d
               - configMap:
-                  name: observed-gateway-ff8e229c
+                  name: observed-gateway-bd6f246f
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -5264,7 +5264,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-1fe7deec
+  name: observed-verify-afccbfe2
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5277,7 +5277,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-831b59cb observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-b1fb699f observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

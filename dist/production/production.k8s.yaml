@@ -696,16 +696,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-e32ad6e3
-      ConfigMap/production-agent-a16e8c04
-      ConfigMap/production-agent-63b25d4d
+      ConfigMap/production-agent-2f699d12
+      ConfigMap/production-agent-d3651222
+      ConfigMap/production-agent-19c6f48d
       ConfigMap/production-config-1b416625
-      ConfigMap/production-gateway-ff8e229c
+      ConfigMap/production-gateway-bd6f246f
       ConfigMap/production-internal-auth-b2f090bc
       ConfigMap/production-verify-7e9ac08a
       ConfigMap/production-verify-cfb0f548
       Job.batch/production-internal-auth-72d3f214
-      Job.batch/production-verify-d3480a74
+      Job.batch/production-verify-219202ff
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1178,13 +1178,13 @@ spec:
               - configMap:
                   name: production-config-1b416625
               - configMap:
-                  name: production-agent-e32ad6e3
+                  name: production-agent-2f699d12
               - configMap:
-                  name: production-agent-a16e8c04
+                  name: production-agent-d3651222
               - configMap:
-                  name: production-agent-63b25d4d
+                  name: production-agent-19c6f48d
               - configMap:
-                  name: production-gateway-ff8e229c
+                  name: production-gateway-bd6f246f
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1489,7 +1489,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-d3480a74
+  name: production-verify-219202ff
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1502,7 +1502,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-6d408694
+        cdk8s-redis-sentinel/verifies: production-cb83fa7a
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

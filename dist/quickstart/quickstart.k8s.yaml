@@ -839,18 +839,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-e32ad6e3
-      ConfigMap/quickstart-agent-a16e8c04
-      ConfigMap/quickstart-agent-63b25d4d
+      ConfigMap/quickstart-agent-2f699d12
+      ConfigMap/quickstart-agent-d3651222
+      ConfigMap/quickstart-agent-19c6f48d
       ConfigMap/quickstart-auth-b2f090bc
       ConfigMap/quickstart-config-afa35214
-      ConfigMap/quickstart-gateway-ff8e229c
+      ConfigMap/quickstart-gateway-bd6f246f
       ConfigMap/quickstart-internal-auth-b2f090bc
       ConfigMap/quickstart-verify-7e9ac08a
       ConfigMap/quickstart-verify-cfb0f548
       Job.batch/quickstart-auth-c568157f
       Job.batch/quickstart-internal-auth-091cb2c8
-      Job.batch/quickstart-verify-5b3c68fa
+      Job.batch/quickstart-verify-8a4fab96
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1326,13 +1326,13 @@ spec:
               - configMap:
                   name: quickstart-config-afa35214
               - configMap:
-                  name: quickstart-agent-e32ad6e3
+                  name: quickstart-agent-2f699d12
               - configMap:
-                  name: quickstart-agent-a16e8c04
+                  name: quickstart-agent-d3651222
               - configMap:
-                  name: quickstart-agent-63b25d4d
+                  name: quickstart-agent-19c6f48d
               - configMap:
-                  name: quickstart-gateway-ff8e229c
+                  name: quickstart-gateway-bd6f246f
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1639,7 +1639,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-5b3c68fa
+  name: quickstart-verify-8a4fab96
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1652,7 +1652,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-5d24d9d8
+        cdk8s-redis-sentinel/verifies: quickstart-8c0d416c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-e32ad6e3
-      ConfigMap/secure-agent-a16e8c04
-      ConfigMap/secure-agent-63b25d4d
+      ConfigMap/secure-agent-2f699d12
+      ConfigMap/secure-agent-d3651222
+      ConfigMap/secure-agent-19c6f48d
       ConfigMap/secure-config-e5055f47
-      ConfigMap/secure-gateway-ff8e229c
+      ConfigMap/secure-gateway-bd6f246f
       ConfigMap/secure-internal-auth-b2f090bc
       ConfigMap/secure-verify-7e9ac08a
       ConfigMap/secure-verify-cfb0f548
       Job.batch/secure-internal-auth-2b5530a2
-      Job.batch/secure-verify-b7a1a8ff
+      Job.batch/secure-verify-4aa4f039
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1275,13 +1275,13 @@ spec:
               - configMap:
                   name: secure-config-e5055f47
               - configMap:
-                  name: secure-agent-e32ad6e3
+                  name: secure-agent-2f699d12
               - configMap:
-                  name: secure-agent-a16e8c04
+                  name: secure-agent-d3651222
               - configMap:
-                  name: secure-agent-63b25d4d
+                  name: secure-agent-19c6f48d
               - configMap:
-                  name: secure-gateway-ff8e229c
+                  name: secure-gateway-bd6f246f
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1608,7 +1608,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-b7a1a8ff
+  name: secure-verify-4aa4f039
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1621,7 +1621,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-302f4909
+        cdk8s-redis-sentinel/verifies: secure-6a4dbdbb
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -690,9 +690,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-e32ad6e3
-      ConfigMap/shard-a-agent-a16e8c04
-      ConfigMap/shard-a-agent-63b25d4d
+      ConfigMap/shard-a-agent-2f699d12
+      ConfigMap/shard-a-agent-d3651222
+      ConfigMap/shard-a-agent-19c6f48d
       ConfigMap/shard-a-config-a440057d
       ConfigMap/shard-a-internal-auth-b2f090bc
       Job.batch/shard-a-internal-auth-90e819d1
@@ -1090,11 +1090,11 @@ spec:
               - configMap:
                   name: shard-a-config-a440057d
               - configMap:
-                  name: shard-a-agent-e32ad6e3
+                  name: shard-a-agent-2f699d12
               - configMap:
-                  name: shard-a-agent-a16e8c04
+                  name: shard-a-agent-d3651222
               - configMap:
-                  name: shard-a-agent-63b25d4d
+                  name: shard-a-agent-19c6f48d
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -2003,9 +2003,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-e32ad6e3
-      ConfigMap/shard-b-agent-a16e8c04
-      ConfigMap/shard-b-agent-63b25d4d
+      ConfigMap/shard-b-agent-2f699d12
+      ConfigMap/shard-b-agent-d3651222
+      ConfigMap/shard-b-agent-19c6f48d
       ConfigMap/shard-b-config-a440057d
       ConfigMap/shard-b-internal-auth-b2f090bc
       Job.batch/shard-b-internal-auth-0faf8061
@@ -2403,11 +2403,11 @@ spec:
               - configMap:
                   name: shard-b-config-a440057d
               - configMap:
-                  name: shard-b-agent-e32ad6e3
+                  name: shard-b-agent-2f699d12
               - configMap:
-                  name: shard-b-agent-a16e8c04
+                  name: shard-b-agent-d3651222
               - configMap:
-                  name: shard-b-agent-63b25d4d
+                  name: shard-b-agent-19c6f48d
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -3316,9 +3316,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-e32ad6e3
-      ConfigMap/shard-c-agent-a16e8c04
-      ConfigMap/shard-c-agent-63b25d4d
+      ConfigMap/shard-c-agent-2f699d12
+      ConfigMap/shard-c-agent-d3651222
+      ConfigMap/shard-c-agent-19c6f48d
       ConfigMap/shard-c-config-a440057d
       ConfigMap/shard-c-internal-auth-b2f090bc
       Job.batch/shard-c-internal-auth-d9686d1e
@@ -3716,11 +3716,11 @@ spec:
               - configMap:
                   name: shard-c-config-a440057d
               - configMap:
-                  name: shard-c-agent-e32ad6e3
+                  name: shard-c-agent-2f699d12
               - configMap:
-                  name: shard-c-agent-a16e8c04
+                  name: shard-c-agent-d3651222
               - configMap:
-                  name: shard-c-agent-63b25d4d
+                  name: shard-c-agent-19c6f48d
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -107,7 +107,7 @@ export class SimulatedRelay extends Process {
       // A simulated replica reports its fsync without a second request.
       requestAcks: () => {},
       term: () => this.term,
-      watchKeys: (changed) => new SimulatedKeyWatch(this, changed),
+      watchKeys: (_, changed) => new SimulatedKeyWatch(this, changed),
       connectWitness: (address) =>
         new SimulatedWitness(
           this,

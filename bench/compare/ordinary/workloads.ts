@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
+import { RELAY_READ_PORT } from '../../../src/contract/ports.js';
 import { canRunMachines } from '../../../test/support/machines/machines.js';
 import { sum } from '../record.js';
 import type { Traffic } from './traffic.js';
@@ -358,7 +359,9 @@ function inParallel(traffic: Traffic, count: number, step: (redis: Redis, name: 
 
 /** Sends a request directly to a pod's server, without a timeout or a second attempt. */
 async function direct(traffic: Traffic, pod: string, request: (redis: Redis) => Promise<unknown>): Promise<void> {
-  const { addressOf, redisPort: port, adminOf } = traffic.rehearsal.endpoints;
+  const { addressOf, redisPort, serverPort, adminOf } = traffic.rehearsal.endpoints;
+  // A relay serves a replica's clients on its own port.
+  const port = redisPort !== serverPort && traffic.replicas.includes(pod) ? RELAY_READ_PORT : redisPort;
   const { user: username, password } = adminOf(pod);
   const redis = new Redis({ host: addressOf(pod), port, username, password, retryStrategy: () => null }).on(
     'error',

@@ -20,6 +20,23 @@ describe.each(RELAYED_PROGRAMS)('$name', (program) => {
     await master.ask('CONFIG', 'SET', 'appendonly', 'no');
   });
 
+  it('confirms writes across the ends of rewrites, without an agent that could change the policy', async () => {
+    const { master, admitted } = await relayedMaster(program);
+    const writers = await Promise.all(Array.from({ length: 8 }, () => admitted()));
+    await master.ask('CONFIG', 'SET', 'appendfsync', 'no', 'hz', '500');
+    let isWriting = true;
+    const failures = writers.map(async (writer) => {
+      for (; isWriting; ) if ((await writer.send(['INCR', 'count'], 10_000)).kind !== 'reply') return 1;
+      return 0;
+    });
+    for (let rewrites = 0; rewrites < 20; rewrites++) {
+      await master.ask('BGREWRITEAOF');
+      await until(async () => expect(await master.ask('INFO', 'persistence')).toContain('aof_rewrite_in_progress:0'));
+    }
+    isWriting = false;
+    expect(await Promise.all(failures)).toEqual(writers.map(() => 0));
+  });
+
   // Redis 7.0 lacks WAITAOF, and runs only in rehearsals.
   it.runIf(!program.name.startsWith('redis 7.0'))(
     'holds a write that is only in a temporary file, and returns the fsyncs to the server',

@@ -134,3 +134,28 @@ it('with maxReadStaleness, reads outlast the peers for that time', async () => {
   expect(await reader.send(['GET', 'key'])).toEqual({ kind: 'reply', reply: 'old' });
   await until(async () => expect(await isHeld(reader.send(['GET', 'key']))).toBe(true));
 });
+
+it('the keys of unanswered reads count towards the budget, and stay within it', async () => {
+  const bufferBytes = 2 ** 20;
+  const { master, replica, admitted, heldBytes } = await witnessed(undefined, { bufferBytes });
+  await resume(replica);
+  const clients = await Promise.all(Array.from({ length: 100 }, () => admitted()));
+  const keys = Array.from({ length: 100 }, (_, index) => `a-rather-long-key-${index}`);
+  for (const client of clients) {
+    void client.send(['BLPOP', 'empty', '0']);
+    for (let count = 0; count < 10; count++) void client.send(['MGET', ...keys]);
+  }
+  await until(async () => expect(await master.ask('INFO', 'clients')).toContain('blocked_clients:100'));
+  await until(() => expect(heldBytes()).toBeGreaterThan(bufferBytes / 2));
+  expect(heldBytes()).toBeLessThan(2 * bufferBytes);
+  for (const client of clients) client.close();
+  await until(() => expect(heldBytes()).toBe(0));
+});
+
+it('the relay itself replies to only a few pipelined requests for its term', async () => {
+  const { client } = await witnessed();
+  const connection = client();
+  const replies = await Promise.all(Array.from({ length: 20 }, () => connection.send(['RELAY.TERM'])));
+  expect(replies[0]).toEqual({ kind: 'reply', reply: 'first' });
+  expect(replies.at(-1)).toMatchObject({ kind: 'error' });
+});

@@ -78,6 +78,13 @@ describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
 });
 
 describe('the relay', () => {
+  it("lets an operator rewrite a replica's files on the master port", async () => {
+    const { client } = await relayTo(await replicaOf(await server(), PEER_A));
+    const connection = client();
+    expect(await connection.send(['LASTSAVE'])).toMatchObject({ kind: 'reply' });
+    expect(JSON.stringify(await connection.send(['BGREWRITEAOF']))).toMatch(/Background append only file rewriting/);
+  });
+
   it("replies READONLY to each pipelined command on a replica's master port, after the reply to the login", async () => {
     const { ports } = await relayTo(await replicaOf(await server(), PEER_A));
     const client = new RawClient(ports.master);

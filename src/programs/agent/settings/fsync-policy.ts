@@ -60,7 +60,8 @@ export class FsyncPolicy {
     this.marks++;
     this.apply();
     await this.sent?.done;
-    await writeMark();
+    // A busy server refuses the change. It would refuse the mark too, unless its script had just ended.
+    if (!this.context.plan.holdsReplies || this.sent?.policy === 'always') await writeMark();
     this.marks--;
     this.apply();
   }

@@ -2,6 +2,11 @@
 const MAX_BYTES = 2 * 2 ** 20;
 const BYTES_PER_KEY = 64;
 
+/** Estimates the memory of these keys, in bytes. */
+export function sizeOfKeys(keys: readonly string[]): number {
+  return keys.reduce((sum, { length }) => sum + length + BYTES_PER_KEY, 0);
+}
+
 /** The keys whose changes the batch with this ticket will confirm. `keys` is undefined if any key may have changed. */
 interface Generation {
   readonly ticket: number;
@@ -16,7 +21,7 @@ export class ChangedKeys {
 
   /** @param keys undefined for all keys */
   add(keys: readonly string[] | undefined, ticket: number): void {
-    const bytes = keys?.reduce((sum, { length }) => sum + length + BYTES_PER_KEY, 0) ?? Infinity;
+    const bytes = keys ? sizeOfKeys(keys) : Infinity;
     if (!keys || this.bytes + bytes > MAX_BYTES) {
       this.generations = [{ ticket, keys: undefined, bytes: 0 }];
       this.bytes = 0;

@@ -1,5 +1,5 @@
 import type { RelayAccess } from '../../../contract/relay.js';
-import { ChangedKeys } from './changed-keys.js';
+import { ChangedKeys, sizeOfKeys } from './changed-keys.js';
 import { isStillInTerm } from './confirming-peers.js';
 import type { KeyWatch, RelayHost, Witness } from './host.js';
 
@@ -13,6 +13,8 @@ const IDLE_MS = 10_000;
 const IDLE_CHANGES = 2000;
 /** More checks at a time would save little waiting, and each costs system calls in every pod. */
 const MAX_CHECKS = 2;
+/** The memory for the keys of one check. Further reads wait for a confirmation. */
+const MAX_CHECK_BYTES = 2 ** 20;
 
 /** @param isSafe whether the reply may be sent. If not, it needs a confirmation. */
 export type ReadCallback = (isSafe: boolean) => void;
@@ -37,6 +39,7 @@ interface Watch {
   readonly changed: ChangedKeys;
   readonly checks: Set<Check>;
   readonly unchecked: Read[];
+  uncheckedBytes: number;
   /** When the last request was sent after which a majority was still in `term`. */
   witnessedAt: number;
   usedAt: number;
@@ -67,7 +70,8 @@ export class CleanReads {
   check(keys: readonly string[], access: RelayAccess, done: ReadCallback): boolean {
     this.changesSinceRead = 0;
     const watch = this.watch ?? this.start(access);
-    if (!watch || watch.changed.includeAny(keys)) return false;
+    if (!watch || watch.uncheckedBytes > MAX_CHECK_BYTES || watch.changed.includeAny(keys)) return false;
+    watch.uncheckedBytes += sizeOfKeys(keys);
     if (watch.unchecked.push({ keys, done }) === 1) this.schedule();
     return true;
   }
@@ -85,7 +89,7 @@ export class CleanReads {
     for (const { done } of [...[...watch.checks].flatMap(({ reads }) => reads), ...watch.unchecked]) done(false);
   }
 
-  private start({ peers, required }: RelayAccess): Watch | undefined {
+  private start(access: RelayAccess): Watch | undefined {
     const { host } = this;
     const now = host.now();
     if (now < this.retryAt) return undefined;
@@ -97,15 +101,16 @@ export class CleanReads {
     const changed = new ChangedKeys();
     this.watch = {
       term,
-      required,
-      keys: host.watchKeys((keys) => {
+      required: access.required,
+      keys: host.watchKeys(access, (keys) => {
         changed.add(keys, this.nextTicket());
         this.changesSinceRead += keys?.length ?? 0;
       }),
-      witnesses: peers.map((peer) => host.connectWitness(peer)),
+      witnesses: access.peers.map((peer) => host.connectWitness(peer)),
       changed,
       checks: new Set(),
       unchecked: [],
+      uncheckedBytes: 0,
       witnessedAt: -Infinity,
       usedAt: now,
     };
@@ -140,6 +145,7 @@ export class CleanReads {
       } else this.finish(watch, check);
     };
     watch.usedAt = check.since;
+    watch.uncheckedBytes = 0;
     watch.checks.add(check);
     watch.keys.sync((isComplete) => step(isComplete && isOwnTerm()));
     if (asksPeers) this.askPeers(watch, step);

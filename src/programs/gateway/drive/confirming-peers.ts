@@ -20,7 +20,8 @@ export function hasWritten(earlier: string | undefined, later: string | undefine
 }
 
 /**
- * Returns the command with which to wait next, and its number of replicas. Undefined if the reply may be released.
+ * Returns the command with which to wait next, and its number of replicas. Undefined if the reply may be released,
+ * and `flush` if only the master's fsync is missing.
  * @param needsFsync false if the master has not written since a marker that a majority has confirmed on disk
  * @param isFlushed whether the relay has fsynced the master's file up to `offset`
  */
@@ -30,7 +31,7 @@ export function nextWait(
   offset: number,
   needsFsync: boolean,
   isFlushed: boolean,
-): [WaitCommand, number] | undefined {
+): [WaitCommand, number] | 'flush' | undefined {
   const ahead = replicas.filter((replica) => replica.state === 'online' && isAhead(replica, offset));
   // The archiver and the mover announce no port. They report no fsync, so WAITAOF never counts them.
   const servers = ahead.filter(({ port }) => port !== 0);
@@ -43,7 +44,7 @@ export function nextWait(
   const needed = required + servers.length - own;
   if (fsynced.replicas < needed) return ['WAITAOF', needed];
   // An election trusts a restarted master to have every acknowledged write, even if a majority has it without that master.
-  return fsynced.locally || isFlushed ? undefined : ['FSYNC', 0];
+  return fsynced.locally || isFlushed ? undefined : 'flush';
 }
 
 /**

@@ -35,8 +35,7 @@ export interface WaitResult extends ReplicationView {
   readonly fsynced?: { readonly locally: boolean; readonly replicas: number };
 }
 
-/** `WAITAOF` waits for the replicas' fsync, and `FSYNC` for that of the server itself. */
-export type WaitCommand = 'WAIT' | 'WAITAOF' | 'FSYNC';
+export type WaitCommand = 'WAIT' | 'WAITAOF';
 
 /** A pipelined connection to the pod's server. It never reconnects. Callbacks run later, in the order of the calls. */
 export interface RelayLink {
@@ -132,11 +131,11 @@ export interface RelayHost {
   askPeer(peer: string, done: (reply: PeerReply) => void): void;
   readonly file: RelayFile;
   /** Makes the replicas report their fsynced offsets. It affects only speed. */
-  requestAcks(): void;
+  requestAcks(access: RelayAccess): void;
   /** Returns the term that the pod's agent is in, or undefined if the agent may have promised a later ballot. */
   term(): string | undefined;
   /** @param changed gets undefined if any key may have changed */
-  watchKeys(changed: (keys?: readonly string[]) => void): KeyWatch;
+  watchKeys(access: RelayAccess, changed: (keys?: readonly string[]) => void): KeyWatch;
   connectWitness(peer: string): Witness;
   /** How long the witnesses' replies are valid for later reads, in milliseconds. 0 allows no stale read. */
   readonly maxStaleMs: number;

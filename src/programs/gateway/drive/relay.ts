@@ -287,8 +287,15 @@ export class Relay {
       if (this.confirmation !== marker) return;
       if (marker.afterFlush) marker.afterFlush();
       // A request that is sent now reaches the replicas just after their fsync, one round trip before that of `WAITAOF`.
-      else if (ms >= MIN_ACK_REQUEST_MS) this.host.requestAcks();
+      else if (ms >= MIN_ACK_REQUEST_MS) this.host.requestAcks(this.access);
     });
+  }
+
+  /** Calls `next` once the marker's fsync has ended. After a failure, as at the end of a rewrite, a new marker replaces it. */
+  private afterFlush(marker: Marker, next: () => void): void {
+    if (marker.flush === undefined) this.flush(marker, 0);
+    if (marker.flush === 'running') marker.afterFlush = next;
+    else this.confirmLater();
   }
 
   private waitForMajority(link: RelayLink, marker: Marker): void {
@@ -297,11 +304,7 @@ export class Relay {
     const wait = (command: WaitCommand, replicas: number) => {
       const done = (result: WaitResult) => {
         const next = nextWait(result, access, marker.offset, needsFsync(), marker.flush === 'done');
-        if (next?.[0] === 'FSYNC' && marker.flush === undefined) this.flush(marker, 0);
-        if (next?.[0] === 'FSYNC' && marker.flush === 'running') {
-          marker.afterFlush = () => done(result);
-          return;
-        }
+        if (next === 'flush') return this.afterFlush(marker, () => done(result));
         if (!next) {
           this.writesInARow = needsFsync() ? this.writesInARow + 1 : 0;
           this.confirmedVersion = marker.fileVersion;
@@ -394,6 +397,10 @@ export class Relay {
       this.fail('server-unavailable', describe(failure));
       return;
     }
+    this.confirmLater();
+  }
+
+  private confirmLater(): void {
     const delay = {};
     this.confirmation = delay;
     this.host.after(RETRY_MS, () => this.confirmation === delay && this.confirmAgain());

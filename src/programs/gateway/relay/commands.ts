@@ -30,7 +30,7 @@ const DATA_COMMANDS = {
 
 /** Commands that neither return nor change data. The Sentinels and operators need them even if there is no majority. */
 const CONTROL_COMMANDS = {
-  control: ['ping quit command config acl slowlog latency replicaof slaveof failover'],
+  control: ['ping quit command config acl slowlog latency replicaof slaveof failover', 'bgsave bgrewriteaof lastsave'],
   /** Sets the connection's user, protocol, database or name. */
   login: ['auth hello select'],
   /** Changes the connection in a way that a shared connection would lack. */

@@ -24,6 +24,7 @@ export class MasterFile implements RelayFile {
   private hasFlushed = false;
   /** The kernel reports a lost page only once, so no fsync after a failed one proves anything. */
   private hasFailed = false;
+  private isStalled = false;
   private pausedUntil = -Infinity;
 
   /** @param changed called when `replacesServerFsync` may have changed, except at the end of a pause */
@@ -34,7 +35,7 @@ export class MasterFile implements RelayFile {
 
   /** Whether the server need not fsync. If it does not although this is false, replies wait until it does. */
   get replacesServerFsync(): boolean {
-    return this.hasFlushed && !this.hasFailed && performance.now() >= this.pausedUntil;
+    return this.hasFlushed && !this.hasFailed && !this.isStalled && performance.now() >= this.pausedUntil;
   }
 
   /** Leaves the fsyncs to the server for at least `ms` milliseconds. */
@@ -61,7 +62,7 @@ export class MasterFile implements RelayFile {
     while (this.requests.length > 0) {
       const requests = this.requests.splice(0);
       const startedAt = performance.now();
-      const slow = setTimeout(() => this.pause(Infinity), SLOW_FSYNC_MS).unref();
+      const slow = setTimeout(this.stall, SLOW_FSYNC_MS).unref();
       const flushed = await this.flushFiles().catch(() => undefined);
       const isOnDisk = (size?: FileSize) =>
         !this.hasFailed &&
@@ -70,7 +71,8 @@ export class MasterFile implements RelayFile {
         flushed.increments + (size.includesBase ? flushed.base : 0) >= size.bytes;
       const ms = performance.now() - startedAt;
       clearTimeout(slow);
-      if (this.pausedUntil === Infinity) this.pausedUntil = performance.now() + PAUSE_AFTER_SLOW_FSYNC_MS;
+      if (this.isStalled) this.pause(PAUSE_AFTER_SLOW_FSYNC_MS);
+      this.isStalled = false;
       if (!requests.every(({ size }) => isOnDisk(size))) this.pause(PAUSE_AFTER_MISMATCH_MS);
       else if (!this.hasFlushed) {
         this.hasFlushed = true;
@@ -106,6 +108,11 @@ export class MasterFile implements RelayFile {
     }
     return { base, increments };
   }
+
+  private readonly stall = (): void => {
+    this.isStalled = true;
+    this.changed();
+  };
 
   private readonly fail = (): void => {
     this.hasFailed = true;

@@ -1,7 +1,8 @@
+import { sizeOfKeys } from '../drive/changed-keys.js';
 import { type CommandKind, isOrdinary, onlyReads } from './commands.js';
 import { Login } from './login.js';
 import { ValueScanner } from './value-scanner.js';
-import { copyOf } from './wire.js';
+import { type BufferBudget, copyOf } from './wire.js';
 
 const [PLUS, MINUS] = [0x2b, 0x2d];
 /** The errors with which a server refuses a command before it runs. They depend on no data. */
@@ -12,7 +13,7 @@ const MAX_REFUSAL_BYTES = 512;
 const MAX_RUNS = 4096;
 /** Behind this many groups, the keys of a lookup are not recorded, so its reply needs a confirmation. */
 const MAX_KEYED_RUNS = 256;
-const MAX_KEYED_BYTES = 64 * 1024;
+const RUN_BYTES = 192;
 
 /** Consecutive commands that await their replies. Only ordinary commands without `keys` share a run. */
 interface Run {
@@ -34,8 +35,6 @@ export type ReplyEditor = (reply: string) => string;
  * @param keys the only keys on which the bytes depend, if those are known and the bytes acknowledge no write
  */
 export type ReplyReceiver = (bytes: Buffer, hasData: boolean, reads: number, keys?: readonly string[]) => void;
-
-const sizeOf = (keys: readonly string[]): number => keys.reduce((sum, { length }) => sum + length + 32, 0);
 
 /** Whether a whole reply is an error with which the server has refused to run the command. */
 export function isRefusal(bytes: Buffer, start: number, end: number): boolean {
@@ -64,10 +63,13 @@ export class ReplyTracker {
   private partHasData = false;
   private partReads = 0;
   private partKeys?: string[] = [];
-  /** The size of the keys in `runs`. */
+  /** The memory of the runs with keys. */
   private keyedBytes = 0;
 
-  constructor(private readonly deliver: ReplyReceiver) {}
+  constructor(
+    private readonly deliver: ReplyReceiver,
+    private readonly budget: BufferBudget,
+  ) {}
 
   get awaitsReply(): boolean {
     return this.runs.length > 0;
@@ -99,9 +101,9 @@ export class ReplyTracker {
   }
 
   expectLookup(keys: readonly string[]): void {
-    const bytes = sizeOf(keys);
-    if (this.isTracking && this.runs.length < MAX_KEYED_RUNS && this.keyedBytes + bytes <= MAX_KEYED_BYTES) {
-      this.keyedBytes += bytes;
+    const bytes = RUN_BYTES + sizeOfKeys(keys);
+    if (this.isTracking && this.runs.length < MAX_KEYED_RUNS && this.keyedBytes + bytes <= this.budget.allowance) {
+      this.charge(bytes);
       this.runs.push({ kind: 'lookup', count: 1, args: undefined, edit: undefined, keys });
     } else this.expect('lookup');
   }
@@ -117,7 +119,7 @@ export class ReplyTracker {
       if (isStart) this.observe(run, bytes[start] === MINUS);
       if (end >= 0 && --run.count === 0) {
         runs.shift();
-        if (run.keys) this.keyedBytes -= sizeOf(run.keys);
+        if (run.keys) this.charge(-RUN_BYTES - sizeOfKeys(run.keys));
       }
       if (run.edit) this.edit(run.edit, bytes, start, at);
       else if (isStart && end >= 0) this.addReply(run, bytes, start, end);
@@ -130,6 +132,18 @@ export class ReplyTracker {
     }
     this.deliverPart(bytes, length);
     this.partStart = 0;
+  }
+
+  /** Forgets the unanswered requests, because the connection has closed. */
+  close(): void {
+    this.isTracking = false;
+    this.runs.length = 0;
+    this.charge(-this.keyedBytes);
+  }
+
+  private charge(bytes: number): void {
+    this.keyedBytes += bytes;
+    this.budget.used += bytes;
   }
 
   private addReply({ kind, keys }: Run, bytes: Buffer, start: number, end: number): void {

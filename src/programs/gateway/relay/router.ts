@@ -5,11 +5,14 @@ import { isRefusal, type ReplyEditor, type ReplyReceiver, ReplyTracker } from '.
 import { INCOMPLETE, Request } from './request.js';
 import { MAX_SHARED_REQUEST_BYTES, type SharedConnections, type Sharer } from './shared-connections.js';
 import { ValueScanner } from './value-scanner.js';
+import type { BufferBudget } from './wire.js';
 
 /** After a pipeline or a large reply, this many commands use the client's own connection, because more are likely. */
 const OWN_AFTER_PIPELINE = 16;
 const OWN_AFTER_LARGE_REPLY = 1000;
 const LARGE_REPLY_BYTES = 4096;
+/** Further requests for the term go to the server, whose replies are subject to backpressure. */
+const MAX_TERM_REQUEST_BYTES = 128;
 
 /** Each scan is finished before the next one starts, so all sessions use one object. */
 const request = new Request();
@@ -17,6 +20,7 @@ const request = new Request();
 export interface RouterServices {
   readonly shared: SharedConnections;
   readonly ports: RelayPorts;
+  readonly budget: BufferBudget;
   /**
    * Runs `WAIT` or `WAITAOF` for everything that the server has written so far.
    * @returns the number of replicas, or Infinity if all have the writes
@@ -31,6 +35,8 @@ export interface RouterServices {
 export interface RouterSession {
   /** Whether commands that touch data may be sent. All their replies are then held. */
   readonly isAdmitted: boolean;
+  /** Whether the client has not read its earlier replies. */
+  readonly isBlocked: boolean;
   requestAdmission(): void;
   /** Ends the admission, unless replies are held. */
   leave(): void;
@@ -68,7 +74,7 @@ export class Router implements Sharer {
     private readonly session: RouterSession,
     private readonly services: RouterServices,
   ) {
-    this.replies = new ReplyTracker(session.deliver);
+    this.replies = new ReplyTracker(session.deliver, services.budget);
   }
 
   /** Whether the router takes no bytes until it calls `resume()`. */
@@ -132,9 +138,13 @@ export class Router implements Sharer {
   /** Replies to the requests of a peer's `Witness` at the start of `bytes`. Returns the index after them. */
   private replyWithTerms(bytes: Buffer): number {
     const { session, replies } = this;
-    if (session.isAdmitted || !replies.isIdle || !replies.hasSucceeded) return 0;
+    if (session.isAdmitted || session.isBlocked || !replies.isIdle || !replies.hasSucceeded) return 0;
     let at = 0;
-    for (let end = request.scan(bytes, 0); end >= 0 && kindOf(request) === 'term'; end = request.scan(bytes, at)) {
+    for (
+      let end = request.scan(bytes, 0);
+      end >= 0 && end <= MAX_TERM_REQUEST_BYTES && kindOf(request) === 'term';
+      end = request.scan(bytes, at)
+    ) {
       at = end;
       session.deliver(Buffer.from(`+${this.services.term() ?? ''}\r\n`), false, 0);
     }

@@ -17,11 +17,7 @@ import { type AckRequester, MARKER, SET_NAME } from './ack-requester.js';
 
 /** How often a link sends a command, so that the server's `timeout` setting does not close it. */
 const KEEP_ALIVE_INTERVAL_MS = 1000;
-const WAITS: Readonly<Record<WaitCommand, readonly string[]>> = {
-  WAIT: ['WAIT'],
-  WAITAOF: ['WAITAOF', '0'],
-  FSYNC: ['WAITAOF', '1'],
-};
+const WAITS = { WAIT: ['WAIT'], WAITAOF: ['WAITAOF', '0'] } as const;
 const INFO = ['INFO', 'replication'];
 const INFO_WITH_FILE = [...INFO, 'persistence', 'cpu'];
 const STREAM_FIELDS =
@@ -97,7 +93,7 @@ export class ServerLink implements RelayLink {
       this.hasWaitAof ? connection.send(['WAITAOF', '0', '0', '0']) : undefined,
       connection.send(INFO),
     ]);
-    this.acks.during(outcomes);
+    this.acks.during(this.access, outcomes);
     void outcomes.then(([waited, counts, info]) =>
       done(waited.kind === 'reply' ? this.resultOf(counts, info) : waited),
     );

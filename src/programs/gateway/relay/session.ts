@@ -3,7 +3,7 @@ import type { RelayPort, RelaySession } from '../drive/host.js';
 import type { Relay } from '../drive/relay.js';
 import { type Entry, errorReplies, Outbox, UNDECIDED, UNHELD } from './outbox.js';
 import { countRequests, mayWrite, Router, type RouterServices, type RouterSession } from './router.js';
-import { type BufferBudget, copyOf, SMALL_READ_BYTES, type SocketOpener, Wire } from './wire.js';
+import { copyOf, SMALL_READ_BYTES, type SocketOpener, Wire } from './wire.js';
 
 /** The interval of `Session.tick()`. It is half of the shortest `timeout` that a server can have. */
 export const SESSION_TICK_MS = 500;
@@ -17,7 +17,6 @@ const NOTHING = Buffer.alloc(0);
 
 export interface SessionServices extends RouterServices {
   readonly relay: Relay;
-  readonly budget: BufferBudget;
   /** The path of the server's Unix socket. */
   readonly path: string;
   /** Called once for a client that has not logged in for 10 s. It may need no login. */
@@ -72,6 +71,10 @@ export class Session implements RelaySession, RouterSession {
     return this.admission === 'granted';
   }
 
+  get isBlocked(): boolean {
+    return this.client.isBlocked;
+  }
+
   get hasLoggedIn(): boolean {
     return this.router.replies.hasSucceeded;
   }
@@ -123,6 +126,7 @@ export class Session implements RelaySession, RouterSession {
     if (this.isClosed) return false;
     this.isClosed = true;
     this.router.cancel();
+    this.router.replies.close();
     this.outbox.clear();
     this.setUnread(NOTHING);
     this.server.socket.destroy();

@@ -71,7 +71,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   };
   const fsyncEvents = new EventEmitter();
   const file = new MasterFile(settings.aofDir, () => fsyncEvents.emit('change'));
-  const acks = new AckRequester(() => localEndpoint(path, access()), settings.engine === 'valkey');
+  const acks = new AckRequester((current) => localEndpoint(path, current), settings.engine === 'valkey');
   const relay = new Relay({
     now: () => performance.now(),
     after: (ms, run) => setTimeout(run, ms).unref(),
@@ -80,9 +80,9 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     connect: () => new ServerLink(path, access(), acks),
     askPeer: (peer, done) => void askPeer({ host: peer, port: ports.read }, access).then(done),
     file,
-    requestAcks: () => acks.request(),
+    requestAcks: (current) => acks.request(current),
     term,
-    watchKeys: (changed) => new ServerKeyWatch(localEndpoint(path, access()), changed),
+    watchKeys: (current, changed) => new ServerKeyWatch(localEndpoint(path, current), changed),
     connectWitness: (peer) => new PeerWitness(() => peerEndpoint({ host: peer, port: ports.read }, access())),
     maxStaleMs: settings.maxStaleMs ?? 0,
     report,
@@ -137,7 +137,11 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
       gauge('relay_connections', 'Open client connections.', sessions.size),
       gauge('relay_held_bytes', 'Bytes of buffered requests and replies.', budget.used),
       gauge('relay_unconfirmed_seconds', 'Time since the oldest unconfirmed reply arrived.', relay.waitedMs / 1000),
-      gauge('relay_fsyncs', "Whether the relay fsyncs the master's file instead of the server.", Number(file.replacesServerFsync)),
+      gauge(
+        'relay_fsyncs',
+        "Whether the relay fsyncs the master's file instead of the server.",
+        Number(file.replacesServerFsync),
+      ),
       counter(
         'relay_shared_commands_total',
         'Commands that were sent on a server connection that several clients share.',

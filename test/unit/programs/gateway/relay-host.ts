@@ -107,7 +107,7 @@ export class ScriptedHost implements RelayHost {
     return this.ownTerm;
   }
 
-  watchKeys(changed: ScriptedHost['changed']): KeyWatch {
+  watchKeys(_: RelayAccess, changed: ScriptedHost['changed']): KeyWatch {
     this.changed = changed;
     return { sync: (done) => this.syncs.push(done), close: () => {} };
   }

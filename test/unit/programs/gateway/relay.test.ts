@@ -59,12 +59,11 @@ it.each<[string, WaitResult['replicas'], WaitResult['fsynced'], string | undefin
   ['only a foreign server has it', [replica('foreign', 101)], fsynced(1), 'WAIT 2'],
   ["only an archiver at a peer's address has it", [replica('one', 101, 0)], fsynced(1), 'WAIT 2'],
   ['no peer has it on disk', [AHEAD], fsynced(0), 'WAITAOF 1'],
-  ['the master lacks it on disk', [AHEAD], fsynced(1, false), 'FSYNC 0'],
+  ['the master lacks it on disk', [AHEAD], fsynced(1, false), 'flush'],
   ['the fsync may be that of a foreign server', [AHEAD, replica('foreign', 101)], fsynced(1), 'WAITAOF 2'],
 ])('the next wait for a write if %s', (_, replicas, fsynced, expected) => {
-  expect(nextWait({ ...master(), replicas, fsynced }, new ScriptedHost().access(), 100, true, false)?.join(' ')).toBe(
-    expected,
-  );
+  const next = nextWait({ ...master(), replicas, fsynced }, new ScriptedHost().access(), 100, true, false);
+  expect(Array.isArray(next) ? next.join(' ') : next).toBe(expected);
 });
 
 it('five servers need a second peer', () => {
@@ -256,10 +255,11 @@ describe("the relay's fsync of the master's file", () => {
     expect(host.reply(unsynced).takeEvents()).toBe('a released');
   });
 
-  it("leaves the reply to the server's own fsync if it fails", () => {
+  it("is repeated with a new marker if it fails, unless the server's own fsync replaces it", () => {
     const host = flushing().reply(unsynced);
     host.flushes?.[0]?.(false, 5);
-    expect(host.reply(unsynced).outstanding()).toEqual(['FSYNC 0']);
+    expect(host.advance(10).outstanding()).toEqual([CONFIRMATION]);
+    expect(host.reply(unsynced, { count: 2 }).flushes).toHaveLength(2);
     expect(host.reply({ ...unsynced, fsynced: fsynced(1) }).takeEvents()).toBe('a released');
   });
 
