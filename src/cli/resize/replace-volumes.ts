@@ -36,7 +36,7 @@ const POLL_MS = 2000;
 const UNIQUE_FILES = ['OldDataKept', 'DataFileIgnored'];
 
 /** Whether a PVC has never been bound to a volume, and so holds no data. */
-export function isUnbound(claim: Pvc | undefined): boolean {
+function isUnbound(claim: Pvc | undefined): boolean {
   return (claim?.status as PersistentVolumeClaimStatus | undefined)?.phase === 'Pending';
 }
 

@@ -54,7 +54,7 @@ export class FsyncPolicy {
 
   /**
    * Writes a mark that the server fsyncs before any replica gets it. After a power cut, a master whose file lacks a replica's
-   * mark could not be told from one whose file was shortened. That fsync also makes a server exit if its disk has failed.
+   * mark would look like one whose file was shortened. That fsync also makes a server exit if its disk has failed.
    */
   async withServerFsync(writeMark: () => Promise<void>): Promise<void> {
     this.marks++;

@@ -11,7 +11,7 @@ import { RELAY_WAIT_MS } from '../drive/host.js';
 export const MARKER = ['SPUBLISH', CONFIRM_CHANNEL, ''];
 export const SET_NAME = ['CLIENT', 'SETNAME', 'relay-confirm'];
 const TRAFFIC_INTERVAL_MS = 2;
-/** By then, TCP has sent its delayed acknowledgement. */
+/** The longest time for which TCP delays its acknowledgement. */
 const MAX_TRAFFIC_MS = 40;
 
 /** Makes the replicas' acknowledgements arrive sooner. It affects only speed. */
