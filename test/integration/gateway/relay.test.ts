@@ -201,6 +201,27 @@ describe('the relay', () => {
     expect([await inherited, await lost]).toMatchObject([{ reply: 'OK' }, { kind: 'refused' }]);
   });
 
+  it.each([
+    ['delivers a popped job', 'jobs', { kind: 'reply', reply: ['jobs', 'job'] }],
+    ['drops an empty reply, which may be stale,', 'empty', { kind: 'refused' }],
+  ])('%s if the master fails before the relay has read its offset', async (_, list, expected) => {
+    const master = await server();
+    const [heir, other] = await Promise.all([replicaOf(master, PEER_A), replicaOf(master, PEER_B)]);
+    for (const one of [master, heir]) await one.ask('ACL', 'SETUSER', 'gateway', 'on', '>secret', '&*', '+@all');
+    const { admitted, ports } = await relayTo(master, { user: 'gateway' });
+    await relayTo(heir, {}, { host: PEER_A, readPort: ports.read });
+    const connection = await admitted();
+    await master.ask('RPUSH', 'jobs', 'job');
+    await master.ask('ACL', 'SETUSER', 'gateway', '-info');
+    const popped = connection.send(['BRPOP', list, '0.01']);
+    await until(async () => expect(await master.ask('ACL', 'LOG')).not.toEqual([]));
+    await until(async () => expect(await heir.ask('LLEN', list)).toBe(0));
+    await master.end();
+    await heir.ask('REPLICAOF', 'NO', 'ONE');
+    await other.ask('REPLICAOF', host, String(heir.port));
+    expect(await popped).toMatchObject(expected);
+  });
+
   it("closes a connection whose request waits on a hung master, once the master's peer has replaced it", async () => {
     const master = await server();
     const [heir, other] = await Promise.all([replicaOf(master, PEER_A), replicaOf(master, PEER_B)]);

@@ -59,3 +59,8 @@ export function isStillInTerm(terms: readonly (string | undefined)[], term: stri
 export function inherits({ previous }: ReplicationView, replicationId: string, offset: number): boolean {
   return previous?.replicationId === replicationId && isAhead(previous, offset);
 }
+
+/** Like `inherits`, for the offset just after a write. The write itself proves that no later master existed before it. */
+export function inheritsWrite({ previous }: ReplicationView, replicationId: string, offset: number): boolean {
+  return previous?.replicationId === replicationId && previous.offset >= offset;
+}

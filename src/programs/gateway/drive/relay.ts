@@ -1,7 +1,7 @@
 import type { CloseReason, RelayAccess } from '../../../contract/relay.js';
 import { describe, type Failure } from '../../../redis/outcome.js';
 import { CleanReads, type ReadCallback } from './clean-reads.js';
-import { hasWritten, inherits, nextWait } from './confirming-peers.js';
+import { hasWritten, nextWait } from './confirming-peers.js';
 import { GroupCommit } from './group-commit.js';
 import type {
   FileSize,
@@ -13,6 +13,7 @@ import type {
   WaitCommand,
   WaitResult,
 } from './host.js';
+import { type Batch, Orphans, sessionsOf } from './orphans.js';
 import { PeerWatch } from './peer-watch.js';
 
 /** How long replies wait while most other servers are down, or while a replica's own server stalls. */
@@ -36,17 +37,6 @@ const NOT_MASTER = "READONLY You can't write against a read only replica. This p
 const UNAVAILABLE = 'MASTERDOWN This server is not the master, and is not connected to one.';
 const TENURE_ENDED = "the server's role or replication ID has changed";
 
-/** The replies and new clients that arrived between two requests for the server's offset. */
-interface Batch {
-  /** A number that grows with each batch. */
-  readonly ticket: number;
-  readonly since: number;
-  replies: { readonly session: RelaySession; readonly release: (ticket: number) => void }[];
-  readonly clients: NewClient[];
-  /** The master's offset at some moment after it sent all of `replies`. */
-  offset?: number;
-}
-
 /** A command that the relay has added to the replication stream, behind everything on which a batch's replies depend. */
 interface Marker {
   /** The marker also covers all earlier batches. */
@@ -60,13 +50,6 @@ interface Marker {
   flush?: 'running' | 'done' | 'failed';
   afterFlush?: () => void;
   isPublished: boolean;
-}
-
-/** The replies of a former master, which wait for proof that the new master has their data. */
-interface Orphans {
-  readonly tenure: ReplicationView;
-  readonly batches: readonly Batch[];
-  readonly close: () => void;
 }
 
 /**
@@ -88,6 +71,7 @@ export class Relay {
   /** The last of `batches`, until the offset is requested for it. */
   private openBatch?: Batch;
   private orphans?: Orphans;
+  private closeOrphans = (): void => {};
   /** Identifies the running confirmation. The results of any other are ignored. */
   private confirmation?: object;
   private link?: RelayLink;
@@ -168,6 +152,13 @@ export class Relay {
     return ticket;
   }
 
+  /** Records the master's offset just after the write whose reply a session has held last. */
+  noteWrite(session: RelaySession, offset: number): void {
+    const isOwn = (reply: { readonly session: RelaySession }) => reply.session === session;
+    const last = this.batches.findLast(({ replies }) => replies.some(isOwn))?.replies.findLast(isOwn);
+    if (last) last.offset = offset;
+  }
+
   ended(session: RelaySession): void {
     this.sessions.delete(session);
   }
@@ -187,7 +178,7 @@ export class Relay {
 
   close(): void {
     this.fail('server-unavailable', 'the gateway is stopping');
-    this.orphans?.close();
+    this.closeOrphans();
   }
 
   private collect(): Batch {
@@ -419,11 +410,10 @@ export class Relay {
     this.reads.stop();
     host.file.reset();
     const held = this.batches.map((batch) => ({ ...batch, replies: batch.replies.splice(0) }));
-    const batches = reason === 'unconfirmed' ? [] : provenBatches(held, () => true);
-    const waiting = sessionsOf(batches);
+    const orphans = tenure && reason !== 'unconfirmed' ? new Orphans(tenure, held) : undefined;
     const close = (sessions: RelaySession[]) =>
       host.report.closed(reason, sessions.filter((session) => session.close()).length, cause);
-    close([...this.sessions].filter((session) => !waiting.has(session)));
+    close([...this.sessions].filter((session) => !orphans?.sessions.has(session)));
     this.sessions.clear();
     this.groups.startGroup();
     this.awaitsReply = false;
@@ -434,24 +424,22 @@ export class Relay {
     this.spareLink?.close();
     this.nextMarker = undefined;
     this.confirmAgain();
-    if (!tenure || waiting.size === 0) return;
+    if (!orphans?.sessions.size) return;
 
-    for (const session of waiting) session.suspend(true);
-    this.orphans?.close();
-    this.orphans = {
-      tenure,
-      batches,
-      close: () => {
-        this.orphans = undefined;
-        close([...waiting]);
-      },
+    for (const session of orphans.sessions) session.suspend(true);
+    this.closeOrphans();
+    this.orphans = orphans;
+    this.closeOrphans = () => {
+      if (this.orphans !== orphans) return;
+      this.orphans = undefined;
+      close([...orphans.sessions]);
     };
-    this.pollForOrphans(this.orphans, host.now() + this.access.timeoutMs);
+    this.pollForOrphans(orphans, host.now() + this.access.timeoutMs);
   }
 
   private pollForOrphans(orphans: Orphans, deadline: number): void {
     this.host.after(NEW_MASTER_POLL_MS, () => {
-      if (this.orphans === orphans && this.host.now() >= deadline) orphans.close();
+      if (this.orphans === orphans && this.host.now() >= deadline) this.closeOrphans();
       if (this.orphans !== orphans) return;
       this.findNewMaster(orphans.tenure);
       // The pod's own server may be elected again.
@@ -468,11 +456,8 @@ export class Relay {
   }
 
   private releaseOrphans(master: ReplicationView): void {
-    if (!this.orphans) return;
-    const { tenure, batches, close } = this.orphans;
-    const inherited = provenBatches(batches, (offset) => inherits(master, tenure.replicationId, offset));
-    for (const { replies, ticket } of inherited) for (const { release } of replies) release(ticket);
-    close();
+    this.orphans?.release(master);
+    this.closeOrphans();
   }
 
   /** Limits the wait for a stalled server, which may be a hung or paused master that has been replaced. */
@@ -537,19 +522,10 @@ export class Relay {
   }
 }
 
-function sessionsOf(batches: readonly Batch[]): Set<RelaySession> {
-  return new Set(batches.flatMap(({ replies }) => replies.map(({ session }) => session)));
-}
-
 function connectedPeers({ replicas }: ReplicationView, { peers }: RelayAccess): number {
   return replicas.filter(({ host, state }) => state === 'online' && peers.includes(host)).length;
 }
 
 function isSameTenure(one: ReplicationView, other: ReplicationView): boolean {
   return one.role === other.role && one.replicationId === other.replicationId;
-}
-
-/** Returns the batches up to the last one whose offset passes the test. An offset also covers all earlier batches. */
-function provenBatches(batches: readonly Batch[], test: (offset: number) => boolean): Batch[] {
-  return batches.slice(0, batches.map(({ offset }) => offset !== undefined && test(offset)).lastIndexOf(true) + 1);
 }

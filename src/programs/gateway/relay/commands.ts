@@ -20,6 +20,8 @@ const DATA_COMMANDS = {
     'expire pexpire expireat pexpireat persist hset hsetnx hmset hdel hincrby',
     'lpush rpush ltrim lrem sadd srem zadd zrem zincrby xadd xack',
   ],
+  /** Removes the elements that it returns. If its reply is dropped, a job is lost. */
+  pop: ['lpop rpop lmpop blpop brpop blmpop spop zpopmin zpopmax zmpop bzpopmin bzpopmax bzmpop'],
   /** Counts the replicas that have the writes of its connection. */
   wait: ['wait waitaof'],
   /** After this command, the server may send more or fewer replies than it gets requests. */
@@ -118,5 +120,5 @@ export function onlyReads(kind: CommandKind): boolean {
 
 /** Whether the relay need not know anything about a command but its end. */
 export function isOrdinary(kind: CommandKind): boolean {
-  return onlyReads(kind) || kind === 'update' || kind === 'other';
+  return onlyReads(kind) || kind === 'update' || kind === 'pop' || kind === 'other';
 }

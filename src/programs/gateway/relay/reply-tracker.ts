@@ -4,7 +4,8 @@ import { Login } from './login.js';
 import { ValueScanner } from './value-scanner.js';
 import { type BufferBudget, copyOf } from './wire.js';
 
-const [PLUS, MINUS] = [0x2b, 0x2d];
+const [PLUS, MINUS, ONE, NINE] = [0x2b, 0x2d, 0x31, 0x39];
+const COLLECTIONS = [...Buffer.from('$*~')];
 /** The errors with which a server refuses a command before it runs. They depend on no data. */
 const REFUSAL =
   /^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/;
@@ -36,6 +37,11 @@ export type ReplyEditor = (reply: string) => string;
  */
 export type ReplyReceiver = (bytes: Buffer, hasData: boolean, reads: number, keys?: readonly string[]) => void;
 
+function startsElements(bytes: Buffer, start: number): boolean {
+  const digit = bytes[start + 1] as number;
+  return COLLECTIONS.includes(bytes[start] as number) && digit >= ONE && digit <= NINE;
+}
+
 /** Whether a whole reply is an error with which the server has refused to run the command. */
 export function isRefusal(bytes: Buffer, start: number, end: number): boolean {
   return (
@@ -54,6 +60,8 @@ export class ReplyTracker {
   isInTransaction = false;
   /** Whether the server has accepted a command, which it does only for a client that needs no further login. */
   hasSucceeded = false;
+  /** Whether the last reply without an editor is a string or a list that is not empty. */
+  hasElements = false;
   private readonly runs: Run[] = [];
   private readonly scanner = new ValueScanner();
   /** The start of a reply that will be edited. */
@@ -117,6 +125,7 @@ export class ReplyTracker {
       const end = scanner.next(bytes, start, length);
       at = end < 0 ? length : end;
       if (isStart) this.observe(run, bytes[start] === MINUS);
+      if (isStart && !run.edit) this.hasElements = start + 1 < at && startsElements(bytes, start);
       if (end >= 0 && --run.count === 0) {
         runs.shift();
         if (run.keys) this.charge(-RUN_BYTES - sizeOfKeys(run.keys));
@@ -176,8 +185,9 @@ export class ReplyTracker {
     this.partStart = end;
     this.unedited += bytes.toString('latin1', start, end);
     if (!this.scanner.isAtBoundary) return;
-    this.deliver(Buffer.from(editor(this.unedited), 'latin1'), true, 0);
+    const edited = editor(this.unedited);
     this.unedited = '';
+    if (edited !== '') this.deliver(Buffer.from(edited, 'latin1'), true, 0);
   }
 
   private observe({ kind, args = [] }: Run, isError: boolean): void {

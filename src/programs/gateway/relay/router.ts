@@ -14,6 +14,9 @@ const LARGE_REPLY_BYTES = 4096;
 /** Further requests for the term go to the server, whose replies are subject to backpressure. */
 const MAX_TERM_REQUEST_BYTES = 128;
 
+const ROLE = encodeCommands([['ROLE']]);
+const MASTER_OFFSET = /^\*3\r\n\$6\r\nmaster\r\n:(\d+)\r\n/;
+
 /** Each scan is finished before the next one starts, so all sessions use one object. */
 const request = new Request();
 
@@ -43,6 +46,8 @@ export interface RouterSession {
   /** Sends bytes on the client's own server connection. */
   send(bytes: Buffer, start: number, end: number): void;
   readonly deliver: ReplyReceiver;
+  /** Reports the master's offset just after the write whose reply was delivered last. */
+  noteWrite(offset: number): void;
   /** Called when `route()` can take more bytes. */
   resume(): void;
   /** Called if the outcome of a command is unknown. */
@@ -69,6 +74,9 @@ export class Router implements Sharer {
   private replicasOfUpdates = Infinity;
   /** The count for the next `WAIT`: a running one, or the time that a finished one took, in milliseconds. */
   private counting?: AbortController | number;
+  /** Whether the last request that was routed is a whole pop. */
+  private endsWithPop = false;
+  private isRoleDenied = false;
 
   constructor(
     private readonly session: RouterSession,
@@ -118,7 +126,7 @@ export class Router implements Sharer {
         else this.largeRequest = new ValueScanner();
       }
     }
-    if (at > start) session.send(bytes, start, at);
+    if (at > start) this.sendOwn(bytes, start, at);
     return at;
   }
 
@@ -134,6 +142,28 @@ export class Router implements Sharer {
     } else session.abort();
     session.resume();
   }
+
+  /**
+   * Sends requests on the client's own connection. A pop is followed by a hidden `ROLE`, whose offset arrives with the pop's
+   * reply. If the server crashes before the next marker, that offset can still prove that the new master has the pop.
+   */
+  private sendOwn(bytes: Buffer, start: number, end: number): void {
+    const { session, replies } = this;
+    const wantsOffset = this.endsWithPop && !this.isRoleDenied && !replies.mayQueue;
+    this.endsWithPop = false;
+    if (wantsOffset) replies.expect('discovery', undefined, this.takeOffset);
+    if (wantsOffset && replies.isTracking) {
+      const withRole = Buffer.concat([bytes.subarray(start, end), ROLE]);
+      session.send(withRole, 0, withRole.length);
+    } else session.send(bytes, start, end);
+  }
+
+  private readonly takeOffset: ReplyEditor = (reply) => {
+    const offset = MASTER_OFFSET.exec(reply)?.[1];
+    if (offset !== undefined && this.replies.hasElements) this.session.noteWrite(Number(offset));
+    this.isRoleDenied ||= reply.startsWith('-NOPERM');
+    return '';
+  };
 
   /** Replies to the requests of a peer's `Witness` at the start of `bytes`. Returns the index after them. */
   private replyWithTerms(bytes: Buffer): number {
@@ -214,6 +244,7 @@ export class Router implements Sharer {
   private expect(kind: CommandKind): void {
     const { replies } = this;
     if (this.ownCommands > 0) this.ownCommands--;
+    this.endsWithPop = kind === 'pop';
     if (kind === 'feed' && replies.isIdle) this.session.leave();
     if (kind === 'lookup') replies.expectLookup(keysOf(request));
     else replies.expect(kind, kind === 'login' ? request.texts() : undefined, this.editorOf(kind));

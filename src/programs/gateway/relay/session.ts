@@ -168,6 +168,10 @@ export class Session implements RelaySession, RouterSession {
     this.outbox.add(entry);
   };
 
+  noteWrite(offset: number): void {
+    this.services.relay.noteWrite(this, offset);
+  }
+
   resume(): void {
     if (this.unread.length > 0 && !this.isSubmitted) {
       this.isSubmitted = true;

@@ -415,6 +415,23 @@ describe('the end of a tenure', () => {
     expect(host.peerRequests).toEqual([]);
   });
 
+  it.each([
+    ['has the write', newMaster(150), ['a'], true],
+    ['lacks its last byte', newMaster(149), ['a'], false],
+    ['has another stream', newMaster(150, 'other'), ['a'], false],
+    ['has the write, but a later reply follows it', newMaster(150), ['a', 'a'], false],
+  ])('a pop without a marker, if the new master %s', (_, view, [first = '', ...later], isReleased) => {
+    const host = serving().hold(first);
+    host.relay.noteWrite(host.sessions.get(first) as RelaySession, 150);
+    const events = host
+      .hold(...later, 'b')
+      .reply(DOWN)
+      .advance(25)
+      .replyAsPeer(view)
+      .takeEvents();
+    expect(events.match(/\w released/g)).toEqual(isReleased ? ['a released'] : null);
+  });
+
   it('releases them if the same server is elected again, once a peer confirms its data', () => {
     const host = crashed().advance(25).reply(DOWN, { link: 2 }).advance(25).reply(newMaster(201), { link: 3 });
     expect(host.takeEvents()).toBe('');
