@@ -700,7 +700,7 @@ metadata:
       ConfigMap/application-agent-d3651222
       ConfigMap/application-agent-19c6f48d
       ConfigMap/application-config-1b416625
-      ConfigMap/application-gateway-bd6f246f
+      ConfigMap/application-gateway-e4aa21e5
       ConfigMap/application-internal-auth-b2f090bc
       Job.batch/application-internal-auth-a386b238
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -1180,7 +1180,7 @@ spec:
               - configMap:
                   name: application-agent-19c6f48d
               - configMap:
-                  name: application-gateway-bd6f246f
+                  name: application-gateway-e4aa21e5
         - name: internal-auth
           secret:
             defaultMode: 288

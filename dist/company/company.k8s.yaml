@@ -870,13 +870,13 @@ metadata:
       ConfigMap/company-agent-19c6f48d
       ConfigMap/company-auth-b2f090bc
       ConfigMap/company-config-1b416625
-      ConfigMap/company-gateway-bd6f246f
+      ConfigMap/company-gateway-e4aa21e5
       ConfigMap/company-internal-auth-b2f090bc
       ConfigMap/company-verify-7e9ac08a
       ConfigMap/company-verify-cfb0f548
       Job.batch/company-auth-bd7d073d
       Job.batch/company-internal-auth-8606f81c
-      Job.batch/company-verify-c813520e
+      Job.batch/company-verify-bd18862d
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1384,7 +1384,7 @@ spec:
               - configMap:
                   name: company-agent-19c6f48d
               - configMap:
-                  name: company-gateway-bd6f246f
+                  name: company-gateway-e4aa21e5
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1697,7 +1697,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-c813520e
+  name: company-verify-bd18862d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1710,7 +1710,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-7bcb14fa
+        cdk8s-redis-sentinel/verifies: company-08efb464
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -719,12 +719,12 @@ metadata:
       ConfigMap/development-agent-d3651222
       ConfigMap/development-agent-19c6f48d
       ConfigMap/development-config-afa35214
-      ConfigMap/development-gateway-bd6f246f
+      ConfigMap/development-gateway-e4aa21e5
       ConfigMap/development-internal-auth-b2f090bc
       ConfigMap/development-verify-7e9ac08a
       ConfigMap/development-verify-cfb0f548
       Job.batch/development-internal-auth-befa4f38
-      Job.batch/development-verify-954135fd
+      Job.batch/development-verify-63494e07
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1204,7 +1204,7 @@ spec:
               - configMap:
                   name: development-agent-19c6f48d
               - configMap:
-                  name: development-gateway-bd6f246f
+                  name: development-gateway-e4aa21e5
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1509,7 +1509,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-954135fd
+  name: development-verify-63494e07
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1522,7 +1522,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-3c23854f
+        cdk8s-redis-sentinel/verifies: development-d8c05b4c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -745,13 +745,13 @@ metadata:
       ConfigMap/observed-agent-d3651222
       ConfigMap/observed-agent-19c6f48d
       ConfigMap/observed-config-27c61d2b
-      ConfigMap/observed-gateway-bd6f246f
+      ConfigMap/observed-gateway-e4aa21e5
       ConfigMap/observed-internal-auth-b2f090bc
       ConfigMap/observed-proxy-62dee08c
       ConfigMap/observed-verify-7e9ac08a
       ConfigMap/observed-verify-cfb0f548
       Job.batch/observed-internal-auth-d29304c7
-      Job.batch/observed-verify-afccbfe2
+      Job.batch/observed-verify-48f41558
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1281,7 +1281,7 @@ spec:
               - configMap:
                   name: observed-agent-19c6f48d
               - configMap:
-                  name: observed-gateway-bd6f246f
+                  name: observed-gateway-e4aa21e5
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -5264,7 +5264,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-afccbfe2
+  name: observed-verify-48f41558
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5277,7 +5277,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-b1fb699f observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-b4e5bd7f observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -700,12 +700,12 @@ metadata:
       ConfigMap/production-agent-d3651222
       ConfigMap/production-agent-19c6f48d
       ConfigMap/production-config-1b416625
-      ConfigMap/production-gateway-bd6f246f
+      ConfigMap/production-gateway-e4aa21e5
       ConfigMap/production-internal-auth-b2f090bc
       ConfigMap/production-verify-7e9ac08a
       ConfigMap/production-verify-cfb0f548
       Job.batch/production-internal-auth-72d3f214
-      Job.batch/production-verify-219202ff
+      Job.batch/production-verify-866dcb7e
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1184,7 +1184,7 @@ spec:
               - configMap:
                   name: production-agent-19c6f48d
               - configMap:
-                  name: production-gateway-bd6f246f
+                  name: production-gateway-e4aa21e5
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1489,7 +1489,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-219202ff
+  name: production-verify-866dcb7e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1502,7 +1502,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-cb83fa7a
+        cdk8s-redis-sentinel/verifies: production-741405b2
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

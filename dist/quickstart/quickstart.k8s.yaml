@@ -844,13 +844,13 @@ metadata:
       ConfigMap/quickstart-agent-19c6f48d
       ConfigMap/quickstart-auth-b2f090bc
       ConfigMap/quickstart-config-afa35214
-      ConfigMap/quickstart-gateway-bd6f246f
+      ConfigMap/quickstart-gateway-e4aa21e5
       ConfigMap/quickstart-internal-auth-b2f090bc
       ConfigMap/quickstart-verify-7e9ac08a
       ConfigMap/quickstart-verify-cfb0f548
       Job.batch/quickstart-auth-c568157f
       Job.batch/quickstart-internal-auth-091cb2c8
-      Job.batch/quickstart-verify-8a4fab96
+      Job.batch/quickstart-verify-983b2db4
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1332,7 +1332,7 @@ spec:
               - configMap:
                   name: quickstart-agent-19c6f48d
               - configMap:
-                  name: quickstart-gateway-bd6f246f
+                  name: quickstart-gateway-e4aa21e5
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1639,7 +1639,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-8a4fab96
+  name: quickstart-verify-983b2db4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1652,7 +1652,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-8c0d416c
+        cdk8s-redis-sentinel/verifies: quickstart-25379dd5
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -2417,310 +2417,313 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-gateway-bd6f246f
+  name: quickstart-gateway-e4aa21e5
 data:
   gateway.cjs: |
-    "use strict";var z=require("node:path");var pt=26381;var ht=6380,X=6381;var ft=8385;var mt="relay.json",yt="term",J="relay.term",gt="redis.sock",vt="/drain",bt="/heartbeat";var Rt=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var St=require("node:path"),Et="appendonlydir",At="appendonly.aof.manifest",Rs=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function Tt(i){if(!i.endsWith(
+    "use strict";var z=require("node:path");var ht=26381;var ft=6380,X=6381;var mt=8385;var yt="relay.json",gt="term",J="relay.term",vt="redis.sock",bt="/drain",Rt="/heartbeat";var St=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var Et=require("node:path"),At="appendonlydir",Tt="appendonly.aof.manifest",Ss=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function _t(i){if(!i.endsWith(
     `
     `))return;let e,t=[];for(let n of i.slice(0,-1).split(`
-    `)){let s=Rs.exec(n);if(!s)return;let r=(0,St.basename)(s[1]);s[2]==="b"?e=r:s[2]==="i"&&t.push(r)}return{base:e,increments:t}}var It=require("node:events"),Be=require("node:http");var Le=require("node:net"),wt=require("node:tls");function xt(i,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(i),n=t?.[1]??t?.[2],s=Number(
-    t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function Ie({host:i,port:e}){return i.includes(":")?`[${i}]:${e}`:`${i}:${e}`}function kt({user:i,
-    password:e}){if(e!==void 0)return i===void 0?["AUTH",e]:["AUTH",i,e]}function Ot(i){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(i)}var Ss=1e4,
-    _t=Buffer.allocUnsafe(64*1024);function Pe({host:i,port:e,path:t,tls:n},s){let o=s&&{buffer:_t,callback:c=>(s?.(_t.subarray(0,c)),!0)},a={host:i,port:e,onread:o,
-    noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Ss};return t!==void 0?(0,Le.connect)({path:t,onread:o}):n?(0,wt.connect)({...a,...n}):(0,Le.connect)(a)}var Es=["E\
-    CONNRESET","ECONNABORTED","EPIPE"],As=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Ts=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function Mt(i,e){if(i instanceof AggregateError)return _s(i.errors,e);let{code:t="",message:n}=i;return t==="ECONNREFUSED"||t==="ENOENT"?{kind:"refused",message:n,
-    isNotListening:!0}:Es.includes(t)?{kind:"refused",message:n}:Ts.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function _s(i,e){let t=i.
-    map(r=>r.message).join("; "),n=i.filter(({code:r=""})=>!As.includes(r));return n.length>0&&n.every(({code:r})=>r==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:
-    {kind:"silent",afterMs:e,message:t}}function Nt(i,e,t){let n=new Map;i.on("connection",s=>{if(n.set(s,s.remoteAddress),s.once("close",()=>n.delete(s)),n.size<=e)return;let r=new Map;for(let[a,c]of n)
-    t(a)||r.set(c,[...r.get(c)??[],a]);let[o=s]=[...r.values()].sort((a,c)=>c.length-a.length)[0]??[];n.delete(o),o.destroy()})}var Ct=require("node:tls"),ws=22,xs=4e3;function Lt(i,e,t){let n=setTimeout(()=>i.destroy(),xs).unref();i.on("error",()=>{}),i.once("data",s=>{clearTimeout(n),i.
-    pause().unshift(s);let r=s[0]===ws,o=r?new Ct.TLSSocket(i,{isServer:!0,secureContext:e}):i.resume();t(o,r)})}var ks=128,Q=5e3,Os=15e3,Ms=8192,Ns=/^(::ffff:)?127\.|^::1$/;async function Pt(i){let e={maxHeaderSize:Ms,connectionsCheckingInterval:2*Q},t=(0,Be.createServer)(
-    e,async(n,s)=>{let[r="/",o]=(n.url??"/").split("?",2),a=await Ls(i,{path:r,query:new URLSearchParams(o),request:n,response:s});a&&Is(s,a)});return i.certificate&&
-    Cs(t,i.certificate),Nt(t,ks,n=>n.timeout===0),t.headersTimeout=Q,t.requestTimeout=Q,t.timeout=Q,await(0,It.once)(t.listen({port:i.port,host:i.host}),"listening"),
-    t.on("error",()=>{}),t}function Cs(i,e){let[t]=i.listeners("connection"),n=s=>t?.call(i,s);i.removeAllListeners("connection").on("connection",s=>{let r=e();r?Lt(
-    s,r,n):n(s)})}function Ls({get:i,signedPost:e={},post:t},n){let{method:s,socket:r}=n.request;if(s==="POST"&&Object.hasOwn(e,n.path))return r.setTimeout(Os),e[n.
-    path]?.(n);if(s==="POST"&&t)return[r.remoteAddress,r.localAddress].every((c="")=>Ns.test(c))?(r.setTimeout(0),t(n)):{status:403,body:"POST is only accepted from\
+    `)){let s=Ss.exec(n);if(!s)return;let r=(0,Et.basename)(s[1]);s[2]==="b"?e=r:s[2]==="i"&&t.push(r)}return{base:e,increments:t}}var Bt=require("node:events"),De=require("node:http");var Be=require("node:net"),xt=require("node:tls");function kt(i,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(i),n=t?.[1]??t?.[2],s=Number(
+    t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function Pe({host:i,port:e}){return i.includes(":")?`[${i}]:${e}`:`${i}:${e}`}function Ot({user:i,
+    password:e}){if(e!==void 0)return i===void 0?["AUTH",e]:["AUTH",i,e]}function Mt(i){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(i)}var Es=1e4,
+    wt=Buffer.allocUnsafe(64*1024);function Fe({host:i,port:e,path:t,tls:n},s){let o=s&&{buffer:wt,callback:c=>(s?.(wt.subarray(0,c)),!0)},a={host:i,port:e,onread:o,
+    noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Es};return t!==void 0?(0,Be.connect)({path:t,onread:o}):n?(0,xt.connect)({...a,...n}):(0,Be.connect)(a)}var As=["E\
+    CONNRESET","ECONNABORTED","EPIPE"],Ts=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],_s=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function Nt(i,e){if(i instanceof AggregateError)return ws(i.errors,e);let{code:t="",message:n}=i;return t==="ECONNREFUSED"||t==="ENOENT"?{kind:"refused",message:n,
+    isNotListening:!0}:As.includes(t)?{kind:"refused",message:n}:_s.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function ws(i,e){let t=i.
+    map(r=>r.message).join("; "),n=i.filter(({code:r=""})=>!Ts.includes(r));return n.length>0&&n.every(({code:r})=>r==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:
+    {kind:"silent",afterMs:e,message:t}}function Lt(i,e,t){let n=new Map;i.on("connection",s=>{if(n.set(s,s.remoteAddress),s.once("close",()=>n.delete(s)),n.size<=e)return;let r=new Map;for(let[a,c]of n)
+    t(a)||r.set(c,[...r.get(c)??[],a]);let[o=s]=[...r.values()].sort((a,c)=>c.length-a.length)[0]??[];n.delete(o),o.destroy()})}var Ct=require("node:tls"),xs=22,ks=4e3;function It(i,e,t){let n=setTimeout(()=>i.destroy(),ks).unref();i.on("error",()=>{}),i.once("data",s=>{clearTimeout(n),i.
+    pause().unshift(s);let r=s[0]===xs,o=r?new Ct.TLSSocket(i,{isServer:!0,secureContext:e}):i.resume();t(o,r)})}var Os=128,Q=5e3,Ms=15e3,Ns=8192,Ls=/^(::ffff:)?127\.|^::1$/;async function Pt(i){let e={maxHeaderSize:Ns,connectionsCheckingInterval:2*Q},t=(0,De.createServer)(
+    e,async(n,s)=>{let[r="/",o]=(n.url??"/").split("?",2),a=await Is(i,{path:r,query:new URLSearchParams(o),request:n,response:s});a&&Bs(s,a)});return i.certificate&&
+    Cs(t,i.certificate),Lt(t,Os,n=>n.timeout===0),t.headersTimeout=Q,t.requestTimeout=Q,t.timeout=Q,await(0,Bt.once)(t.listen({port:i.port,host:i.host}),"listening"),
+    t.on("error",()=>{}),t}function Cs(i,e){let[t]=i.listeners("connection"),n=s=>t?.call(i,s);i.removeAllListeners("connection").on("connection",s=>{let r=e();r?It(
+    s,r,n):n(s)})}function Is({get:i,signedPost:e={},post:t},n){let{method:s,socket:r}=n.request;if(s==="POST"&&Object.hasOwn(e,n.path))return r.setTimeout(Ms),e[n.
+    path]?.(n);if(s==="POST"&&t)return[r.remoteAddress,r.localAddress].every((c="")=>Ls.test(c))?(r.setTimeout(0),t(n)):{status:403,body:"POST is only accepted from\
      this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};let o=Object.hasOwn(i,n.path)?i[n.path]:void 0;return o?o(n):{status:404,body:`not found; \
-    try ${Object.keys(i).join(", ")}`}}function Is(i,{status:e,body:t,contentType:n}){i.writeHead(e,{"Content-Type":n??"text/plain; charset=utf-8",Connection:"close"}),
+    try ${Object.keys(i).join(", ")}`}}function Bs(i,{status:e,body:t,contentType:n}){i.writeHead(e,{"Content-Type":n??"text/plain; charset=utf-8",Connection:"close"}),
     i.end(t.endsWith(`
     `)?t:`${t}
-    `)}function Bt(i){return{status:i===void 0?200:503,body:i??"ok"}}function Ft(i){return{status:200,body:i,contentType:"text/plain; version=0.0.4; charset=utf-8"}}function Z(i,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:i,...t})}
+    `)}function Ft(i){return{status:i===void 0?200:503,body:i??"ok"}}function Dt(i){return{status:200,body:i,contentType:"text/plain; version=0.0.4; charset=utf-8"}}function Z(i,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:i,...t})}
     `)}}function S(i,e,t){return{name:i,type:"gauge",help:e,samples:typeof t=="number"?[[{},t]]:t??[]}}function T(i,e,t){return{...S(i,e,t),type:"counter"}}var ee=class{buckets;count=0;sum=0;constructor(e){
     this.buckets=e.map(t=>({bound:t,count:0}))}observe(e){this.count++,this.sum+=e;for(let t of this.buckets)e<=t.bound&&t.count++}family(e,t){let n=[...this.buckets.
     map(({bound:s,count:r})=>[{le:String(s)},r,"_bucket"]),[{le:"+Inf"},this.count,"_bucket"],[{},this.sum,"_sum"],[{},this.count,"_count"]];return{name:e,type:"his\
-    togram",help:t,samples:n}}};function Dt(i,e){return`${e.filter(({samples:n})=>n.length>0).flatMap(({name:n,type:s,help:r,samples:o})=>[`# HELP ${i}${n} ${r}`,`#\
+    togram",help:t,samples:n}}};function Wt(i,e){return`${e.filter(({samples:n})=>n.length>0).flatMap(({name:n,type:s,help:r,samples:o})=>[`# HELP ${i}${n} ${r}`,`#\
      TYPE ${i}${n} ${s}`,...o.map(([a,c,d=""])=>`${i}${n}${d}${Ps(a)} ${c}`)]).join(`
     `)}
-    `}function Ps(i){let e=Object.entries(i).map(([t,n])=>`${t}="${Bs(n)}"`);return e.length===0?"":`{${e.join(",")}}`}function Bs(i){return i.replace(/\\/g,"\\\\").replace(
-    /"/g,'\\"').replace(/\n/g,"\\n")}var De=require("node:fs"),$e=require("node:path");var Fs="/etc/redis-sentinel/internal-auth",mo=`${Fs}/password`,Ds="/etc/redis-sentinel/auth",yo=`${Ds}/password`,$s="/etc/redis-sentinel/sentinel-auth",go=`${$s}\
-    /password`;var Fe="/etc/redis-sentinel/program",vo=`${Fe}/backup.cjs`,bo=`${Fe}/mover.cjs`,Ro=`${Fe}/bridge.cjs`;var $t="certificate",Hs="/run/redis-sentinel-exporter",So=`${Hs}/passwords.json`,Ht="sentinel.sock";var te={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function Us(i){let e;return()=>{let t=(0,De.readFileSync)((0,$e.join)(i,$t),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,De.readFileSync)((0,$e.join)(i,t,
+    `}function Ps(i){let e=Object.entries(i).map(([t,n])=>`${t}="${Fs(n)}"`);return e.length===0?"":`{${e.join(",")}}`}function Fs(i){return i.replace(/\\/g,"\\\\").replace(
+    /"/g,'\\"').replace(/\n/g,"\\n")}var $e=require("node:fs"),He=require("node:path");var Ds="/etc/redis-sentinel/internal-auth",Eo=`${Ds}/password`,Ws="/etc/redis-sentinel/auth",Ao=`${Ws}/password`,$s="/etc/redis-sentinel/sentinel-auth",To=`${$s}\
+    /password`;var We="/etc/redis-sentinel/program",_o=`${We}/backup.cjs`,wo=`${We}/mover.cjs`,xo=`${We}/bridge.cjs`;var $t="certificate",Hs="/run/redis-sentinel-exporter",ko=`${Hs}/passwords.json`,Ht="sentinel.sock";var te={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function Us(i){let e;return()=>{let t=(0,$e.readFileSync)((0,He.join)(i,$t),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,$e.readFileSync)((0,He.join)(i,t,
     s),"utf8");return e={folder:t,files:{cert:n(te.cert),key:n(te.key),ca:n(te.ca)}},e.files}}function ne(i,e){return{certificate:Us(e),requiresClientCertificate:i.
-    clients==="required",acceptsPlainText:i.transition!==void 0}}var an=require("node:path");var Ut=require("node:fs"),Wt=require("node:net"),Yt=require("node:path");function He(i){return i.replace(/\.$/,"")}function Kt(i){try{let[e=[],t=[]]=(0,Ut.readFileSync)(
-    Ws(i),"utf8").split(`
-    `).map(s=>s.split(" ").filter(r=>(0,Wt.isIP)(r)!==0));return e.length===i.servers.length&&t.length===i.sentinels.length?{servers:e,sentinels:t}:void 0}catch{return}}
-    function Ws({runDir:i}){return(0,Yt.join)(i,"located")}function Vt(i,e){let t=(n,s)=>n.map((r,o)=>[He(r),s[o]]);return new Map([...t(i.servers,e.servers),...t(i.
-    sentinels,e.sentinels)])}var on=require("node:events"),oe=require("node:net");function qt(i,e){let t=i+3*e;return{sentinel:t,server:t+1,read:t+2}}var Ue={replyBytes:67108864,lineBytes:65536,depth:16},y=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},jt=32,Ys=64*1024,Ks={"+":i=>i,"-":i=>({
-    error:i}),":":js,"(":i=>i,",":Gs,"#":i=>i==="t"?1:0,_:()=>null},Vs=["$","!","="],qs={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},Gt=13,zt=10,se=class{constructor(e,t=Ue,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    clients==="required",acceptsPlainText:i.transition!==void 0}}var cn=require("node:path");var Ut=require("node:fs"),Yt=require("node:net"),Vt=require("node:path");function Ue(i){return i.replace(/\.$/,"")}function Kt(i){try{let[e=[],t=[]]=(0,Ut.readFileSync)(
+    Ys(i),"utf8").split(`
+    `).map(s=>s.split(" ").filter(r=>(0,Yt.isIP)(r)!==0));return e.length===i.servers.length&&t.length===i.sentinels.length?{servers:e,sentinels:t}:void 0}catch{return}}
+    function Ys({runDir:i}){return(0,Vt.join)(i,"located")}function jt(i,e){let t=(n,s)=>n.map((r,o)=>[Ue(r),s[o]]);return new Map([...t(i.servers,e.servers),...t(i.
+    sentinels,e.sentinels)])}var an=require("node:events"),oe=require("node:net");function qt(i,e){let t=i+3*e;return{sentinel:t,server:t+1,read:t+2}}var Ye={replyBytes:67108864,lineBytes:65536,depth:16},y=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Gt=32,Vs=64*1024,Ks={"+":i=>i,"-":i=>({
+    error:i}),":":Gs,"(":i=>i,",":zs,"#":i=>i==="t"?1:0,_:()=>null},js=["$","!","="],qs={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},zt=13,Xt=10,se=class{constructor(e,t=Ye,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let t=0;for(;t<e.length;)t=this.bulk?this.takeBulk(e,t,this.bulk):this.takeLine(e,t)}takeLine(e,t){let n=e.indexOf(
-    zt,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new y(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
-    0)&&this.hold(e,t,s),n<0)return s;let[r,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||r[a-2]!==Gt)throw new y("a line does not end in CR LF");let c=String.
+    Xt,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new y(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
+    0)&&this.hold(e,t,s),n<0)return s;let[r,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||r[a-2]!==zt)throw new y("a line does not end in CR LF");let c=String.
     fromCharCode(r[o]),d=r.toString("utf8",o+1,a-2);return this.release(),this.parseLine(c,d),s}takeBulk(e,t,{type:n,length:s}){let r=Math.min(e.length,t+s+2-this.held),
-    o=this.held===0&&r-t===s+2;if(o||this.hold(e,t,r),!o&&this.held<s+2)return r;let[a,c]=o?[e,t]:[this.buffer,0];if(a[c+s]!==Gt||a[c+s+1]!==zt)throw new y("a bulk \
+    o=this.held===0&&r-t===s+2;if(o||this.hold(e,t,r),!o&&this.held<s+2)return r;let[a,c]=o?[e,t]:[this.buffer,0];if(a[c+s]!==zt||a[c+s+1]!==Xt)throw new y("a bulk \
     string is longer than its declared length");let d=a.toString(this.encoding,c,c+s);return this.release(),this.bulk=void 0,this.add(n==="!"?{error:d}:n==="="?d.slice(
-    4):d),r}parseLine(e,t){let n=Ks[e]?.(t),s=qs[e];if(n!==void 0)this.add(n);else if(Vs.includes(e))this.startBulk(e,Xt(t));else if(s)this.startList(s.kind,s.per*Xt(
+    4):d),r}parseLine(e,t){let n=Ks[e]?.(t),s=qs[e];if(n!==void 0)this.add(n);else if(js.includes(e))this.startBulk(e,Jt(t));else if(s)this.startList(s.kind,s.per*Jt(
     t));else throw new y(`${JSON.stringify((e+t).slice(0,40))} is not a Redis reply`)}startBulk(e,t){t<0?this.add(null):(this.count(t+2),this.bulk={type:e,length:t})}startList(e,t){
     if(3*t>this.limits.replyBytes)throw new y(`a list of ${t} elements`);if(this.open.length>=this.limits.depth)throw new y(`lists nested more than ${this.limits.depth}\
-     deep`);if(e==="push"&&this.open.length>0)throw new y("a push message inside a reply");t<0?this.add(null):(this.count(jt),this.open.push({kind:e,items:[],left:t}),
-    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(jt),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
+     deep`);if(e==="push"&&this.open.length>0)throw new y("a push message inside a reply");t<0?this.add(null):(this.count(Gt),this.open.push({kind:e,items:[],left:t}),
+    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(Gt),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
     at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let t=this.open.at(-1);t?(t.items.push(e.items),t.left--):this.finish(e.
     items,e.kind==="push")}}finish(e,t){this.replyBytes=0,this.emit(e,t)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new y(`a reply \
     of over ${this.limits.replyBytes} bytes`)}hold(e,t,n){let s=this.held+n-t;if(s>this.buffer.length){let r=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.
-    buffer.copy(r,0,0,this.held),this.buffer=r}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>Ys&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function js(i){if(!/^[+-]?\d{1,20}$/.test(i))throw new y(`'${i.slice(0,40)}' is not an integer`);let e=Number(i);return Number.isSafeInteger(e)?e:i}function Gs(i){
-    return/^[+-]?inf$/.test(i)?i.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(i)}function Xt(i){if(!/^(-1|\d{1,15})$/.test(i))throw new y(
-    `'${i.slice(0,40)}' is not a length`);return Number(i)}var Jt="$=!",zs="+-:_,#(",Qt={"*":1,"~":1,">":1,"%":2},Xs=/^(-1|\d{1,9})$/,Js=4,ie=class{constructor(e){this.rewrite=e}rewrite;input="";position=0;missingValues=1;strings=[];get bufferedBytes(){
+    buffer.copy(r,0,0,this.held),this.buffer=r}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>Vs&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function Gs(i){if(!/^[+-]?\d{1,20}$/.test(i))throw new y(`'${i.slice(0,40)}' is not an integer`);let e=Number(i);return Number.isSafeInteger(e)?e:i}function zs(i){
+    return/^[+-]?inf$/.test(i)?i.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(i)}function Jt(i){if(!/^(-1|\d{1,15})$/.test(i))throw new y(
+    `'${i.slice(0,40)}' is not a length`);return Number(i)}var Qt="$=!",Xs="+-:_,#(",Zt={"*":1,"~":1,">":1,"%":2},Js=/^(-1|\d{1,9})$/,Qs=4,ie=class{constructor(e){this.rewrite=e}rewrite;input="";position=0;missingValues=1;strings=[];get bufferedBytes(){
     return this.input.length}push(e){this.input+=e;let t="";for(;this.readValue();)this.missingValues===0&&(t+=this.takeReply());return t}readValue(){let{input:e,position:t}=this,
     n=e.indexOf(`\r
-    `,t);if(n<0)return!1;let s=e.charAt(t),r=zs.includes(s)?-1:Qs(e.slice(t,n)),o=n+2;if(Jt.includes(s)&&r>=0){if(e.length<o+r+2)return!1;let a=e.slice(o,o+r),c=s===
-    "="?a.slice(0,Js):"";o+=r+2,this.strings.push({start:t,end:o,type:s,format:c,value:a.slice(c.length)})}return this.missingValues+=(Qt[s]??0)*Math.max(r,0)-1,this.
+    `,t);if(n<0)return!1;let s=e.charAt(t),r=Xs.includes(s)?-1:Zs(e.slice(t,n)),o=n+2;if(Qt.includes(s)&&r>=0){if(e.length<o+r+2)return!1;let a=e.slice(o,o+r),c=s===
+    "="?a.slice(0,Qs):"";o+=r+2,this.strings.push({start:t,end:o,type:s,format:c,value:a.slice(c.length)})}return this.missingValues+=(Zt[s]??0)*Math.max(r,0)-1,this.
     position=o,!0}takeReply(){let{input:e,position:t,strings:n}=this,s=this.rewrite(n.map(({value:a})=>a)),r="",o=0;for(let[a,{start:c,end:d,type:l,format:p,value:h}]of n.
     entries()){if(s[a]===h)continue;let m=p+s[a];r+=`${e.slice(o,c)}${l}${m.length}\r
     ${m}\r
-    `,o=d}return this.input=e.slice(t),this.position=0,this.missingValues=1,this.strings=[],r+e.slice(o,t)}};function Qs(i){let[e,t]=[i.charAt(0),i.slice(1)];if((Jt.
-    includes(e)||e in Qt)&&Xs.test(t))return Number(t);throw new y(`${JSON.stringify(i.slice(0,40))} is not RESP`)}var Zs=/^[\w.:-]*[.:][\w.:-]*$/,ei=253,ti=/^\d{1,5}$/,
-    ni=/^((?:master|primary)\d+:name=[^,\n]*,status=\w+,address=)([^,\n]+):(\d+)(?=,)/gm;function Zt(i,e){let t=[...i],[n=""]=i;return n==="message"||n==="pmessage"?
-    t[i.length-1]=ii(i.at(-2),i.at(-1)??"",e):i.length===1&&n.startsWith("# ")?t[0]=n.replace(ni,(s,r,o,a)=>{let c=e({host:o,port:Number(a)},"master");return`${r}${c.
-    host}:${c.port}`}):i.length===2?_(t,0,1,"master",e):si(t,e),t}function si(i,e){for(let t=0;t<i.length;t+=2){if(i[t]==="master-host"&&i[t+2]==="master-port"&&_(i,
-    t+1,t+3,"master",e),i[t]!=="name"||i[t+2]!=="ip"||i[t+4]!=="port")continue;let n=en(i[i.indexOf("flags",t+6)+1]?.split(",")??[]),s=n&&_(i,t+3,t+5,n,e);s&&n==="r\
-    eplica"&&(i[t+1]=Ie(s))}}function ii(i,e,t){let n=e.split(" ");if(i==="+switch-master")return _(n,1,2,"master",t),_(n,3,4,"master",t),n.join(" ");let s=en(n.slice(
-    0,1)),r=s&&_(n,2,3,s,t);return r&&s==="replica"&&(n[1]=Ie(r)),n[4]==="@"&&_(n,6,7,"master",t),n.join(" ")}function en(i){return i.includes("master")||i.includes(
+    `,o=d}return this.input=e.slice(t),this.position=0,this.missingValues=1,this.strings=[],r+e.slice(o,t)}};function Zs(i){let[e,t]=[i.charAt(0),i.slice(1)];if((Qt.
+    includes(e)||e in Zt)&&Js.test(t))return Number(t);throw new y(`${JSON.stringify(i.slice(0,40))} is not RESP`)}var ei=/^[\w.:-]*[.:][\w.:-]*$/,ti=253,ni=/^\d{1,5}$/,
+    si=/^((?:master|primary)\d+:name=[^,\n]*,status=\w+,address=)([^,\n]+):(\d+)(?=,)/gm;function en(i,e){let t=[...i],[n=""]=i;return n==="message"||n==="pmessage"?
+    t[i.length-1]=ri(i.at(-2),i.at(-1)??"",e):i.length===1&&n.startsWith("# ")?t[0]=n.replace(si,(s,r,o,a)=>{let c=e({host:o,port:Number(a)},"master");return`${r}${c.
+    host}:${c.port}`}):i.length===2?_(t,0,1,"master",e):ii(t,e),t}function ii(i,e){for(let t=0;t<i.length;t+=2){if(i[t]==="master-host"&&i[t+2]==="master-port"&&_(i,
+    t+1,t+3,"master",e),i[t]!=="name"||i[t+2]!=="ip"||i[t+4]!=="port")continue;let n=tn(i[i.indexOf("flags",t+6)+1]?.split(",")??[]),s=n&&_(i,t+3,t+5,n,e);s&&n==="r\
+    eplica"&&(i[t+1]=Pe(s))}}function ri(i,e,t){let n=e.split(" ");if(i==="+switch-master")return _(n,1,2,"master",t),_(n,3,4,"master",t),n.join(" ");let s=tn(n.slice(
+    0,1)),r=s&&_(n,2,3,s,t);return r&&s==="replica"&&(n[1]=Pe(r)),n[4]==="@"&&_(n,6,7,"master",t),n.join(" ")}function tn(i){return i.includes("master")||i.includes(
     "primary")?"master":i.includes("slave")||i.includes("replica")?"replica":i.includes("sentinel")?"sentinel":void 0}function _(i,e,t,n,s){let[r="",o=""]=[i[e],i[t]];
-    if(r.length>ei||!Zs.test(r)||!ti.test(o))return;let a=s({host:r,port:Number(o)},n);return i[e]=a.host,i[t]=String(a.port),a}var ri={master:6379,replica:X,sentinel:26379},
-    Ke=({host:i},e)=>({host:i,port:ri[e]});function tn(i,e){let t=new Map([...Vt(i,e)].map(([n,s])=>[s,n]));return({host:n,port:s},r)=>Ke({host:t.get(n)??n,port:s},
-    r)}function nn(i,e){return(t,n)=>{let s=e.map(({servers:l,sentinels:p})=>n==="sentinel"?p:l),r=Math.max(...s.map(l=>l.findIndex(p=>He(p)===t.host)));if(r<0)return t;
-    let{sentinel:o,server:a,read:c}=qt(i.firstPort,r),d={sentinel:o,master:a,replica:i.hasReadPorts?c:a};return{host:i.host,port:d[n]}}}var sn=require("node:tls"),O=class{constructor(e,t,n){this.options=e;this.handshakeTimeoutMs=t;this.onSecure=n}options;handshakeTimeoutMs;onSecure;current;accept(e){
+    if(r.length>ti||!ei.test(r)||!ni.test(o))return;let a=s({host:r,port:Number(o)},n);return i[e]=a.host,i[t]=String(a.port),a}var oi={master:6379,replica:X,sentinel:26379},
+    je=({host:i},e)=>({host:i,port:oi[e]});function nn(i,e){let t=new Map([...jt(i,e)].map(([n,s])=>[s,n]));return({host:n,port:s},r)=>je({host:t.get(n)??n,port:s},
+    r)}function sn(i,e){return(t,n)=>{let s=e.map(({servers:l,sentinels:p})=>n==="sentinel"?p:l),r=Math.max(...s.map(l=>l.findIndex(p=>Ue(p)===t.host)));if(r<0)return t;
+    let{sentinel:o,server:a,read:c}=qt(i.firstPort,r),d={sentinel:o,master:a,replica:i.hasReadPorts?c:a};return{host:i.host,port:d[n]}}}var rn=require("node:tls"),M=class{constructor(e,t,n){this.options=e;this.handshakeTimeoutMs=t;this.onSecure=n}options;handshakeTimeoutMs;onSecure;current;accept(e){
     let t=this.options.certificate();this.current?.certificate!==t&&(this.current={certificate:t,server:this.serverFor(t)}),this.current.server.emit("connection",e)}serverFor(e){
-    let{requiresClientCertificate:t}=this.options,s={...{...e,minVersion:"TLSv1.2"},requestCert:t,rejectUnauthorized:!0,handshakeTimeout:this.handshakeTimeoutMs};return(0,sn.createServer)(
-    s,this.onSecure).on("tlsClientError",(o,a)=>a.destroy())}};var oi=1e4,ai=50,ci=511,di=3e5,rn=8*1024*1024,li=22,re=class{constructor(e){this.options=e;let t={allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:di};
+    let{requiresClientCertificate:t}=this.options,s={...{...e,minVersion:"TLSv1.2"},requestCert:t,rejectUnauthorized:!0,handshakeTimeout:this.handshakeTimeoutMs};return(0,rn.createServer)(
+    s,this.onSecure).on("tlsClientError",(o,a)=>a.destroy())}};var ai=1e4,ci=50,di=511,li=3e5,on=8*1024*1024,ui=22,re=class{constructor(e){this.options=e;let t={allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:li};
     this.server=(0,oe.createServer)(t,n=>this.accept(n)),this.server.maxConnections=e.maxConnections,this.server.on("drop",()=>this.countLimit("connection-limit")),
-    this.terminator=e.tls&&new O(e.tls,this.greetingTimeoutMs,n=>this.connect(n.on("error",()=>n.destroy()),!0))}options;dropped={"connection-limit":0,"buffer-limit":0,
+    this.terminator=e.tls&&new M(e.tls,this.greetingTimeoutMs,n=>this.connect(n.on("error",()=>n.destroy()),!0))}options;dropped={"connection-limit":0,"buffer-limit":0,
     error:0};server;terminator;sessions=new Set;bufferedBytes=0;get connections(){return this.sessions.size}async listen(){let{port:e,host:t,maxConnections:n}=this.
-    options;await(0,on.once)(this.server.listen({port:e,host:t,backlog:Math.max(n,ci)}),"listening"),this.server.on("error",()=>this.dropped.error++)}close(){this.server.
-    close();for(let e of this.sessions)this.end(e)}get greetingTimeoutMs(){return this.options.greetingTimeoutMs??oi}accept(e){let t=setTimeout(()=>e.destroy(),this.
+    options;await(0,an.once)(this.server.listen({port:e,host:t,backlog:Math.max(n,di)}),"listening"),this.server.on("error",()=>this.dropped.error++)}close(){this.server.
+    close();for(let e of this.sessions)this.end(e)}get greetingTimeoutMs(){return this.options.greetingTimeoutMs??ai}accept(e){let t=setTimeout(()=>e.destroy(),this.
     greetingTimeoutMs);e.on("error",()=>e.destroy()).once("close",()=>clearTimeout(t)),e.once("readable",()=>{clearTimeout(t);let n=e.read();if(n===null)return void e.
-    destroy();e.unshift(n),this.closeOnError(e,()=>{this.terminator&&n[0]===li?this.terminator.accept(e):this.options.tls?.acceptsPlainText===!1?e.destroy():this.connect(
-    e,!1)})})}connect(e,t){if(e.destroyed)return;let n=(0,oe.connect)(this.options.sentinel),s=({code:r})=>{r==="EAGAIN"?setTimeout(()=>this.connect(e,t),ai):e.destroy()};
+    destroy();e.unshift(n),this.closeOnError(e,()=>{this.terminator&&n[0]===ui?this.terminator.accept(e):this.options.tls?.acceptsPlainText===!1?e.destroy():this.connect(
+    e,!1)})})}connect(e,t){if(e.destroyed)return;let n=(0,oe.connect)(this.options.sentinel),s=({code:r})=>{r==="EAGAIN"?setTimeout(()=>this.connect(e,t),ci):e.destroy()};
     n.once("error",s).once("connect",()=>{n.off("error",s).on("error",()=>n.destroy()),e.destroyed||this.closeOnError(e,()=>this.forward(e,n,t)),e.destroyed&&n.destroy()})}forward(e,t,n){
-    let s=this.options.addressMap(n),r=new ie(a=>Zt(a,s)),o={client:e,sentinel:t,rewriter:r,bufferedBytes:0};this.sessions.add(o),e.on("data",a=>{t.write(a),this.limitBuffers(
+    let s=this.options.addressMap(n),r=new ie(a=>en(a,s)),o={client:e,sentinel:t,rewriter:r,bufferedBytes:0};this.sessions.add(o),e.on("data",a=>{t.write(a),this.limitBuffers(
     o)}),t.on("data",a=>{this.closeOnError(e,()=>e.write(r.push(a.toString("latin1")),"latin1")),this.limitBuffers(o)}),e.once("end",()=>t.end()),e.once("close",()=>this.
     end(o)),t.once("close",()=>{e.destroySoon();let a=setTimeout(()=>e.destroy(),this.greetingTimeoutMs).unref();e.once("close",()=>clearTimeout(a))}),e.resume()}countLimit(e){
     this.dropped[e]++,this.options.onLimit?.(e)}closeOnError(e,t){try{t()}catch{this.dropped.error++,e.destroy()}}limitBuffers(e){if(this.sessions.has(e)&&this.measure(
-    e),!(this.bufferedBytes<=rn)){for(let t of this.sessions)this.measure(t);for(let t of[...this.sessions].sort((n,s)=>s.bufferedBytes-n.bufferedBytes)){if(this.bufferedBytes<=
-    rn)return;this.countLimit("buffer-limit"),this.end(t)}}}measure(e){let t=e.client.writableLength+e.sentinel.writableLength+e.rewriter.bufferedBytes;this.bufferedBytes+=
-    t-e.bufferedBytes,e.bufferedBytes=t}end(e){this.sessions.delete(e)&&(this.bufferedBytes-=e.bufferedBytes,e.client.destroy(),e.sentinel.destroy())}};var ui=1e3;async function cn(i,e=Z("gateway")){let{front:t,bind:n,runDir:s,holdsReplies:r}=i,o=new Map;if(!t)return o;let{external:a,members:c}=t,d={host:n,sentinel:{
-    path:(0,an.join)(s,Ht)},tls:i.tls&&ne(i.tls,s)},l=()=>{let h=Kt({...c,runDir:s});if(!h)throw new Error("The agent has not yet resolved the addresses of the memb\
-    ers.");return h},p=(h,m,R,F)=>{let D=pi(e,h,R);o.set(h,new re({...d,port:m,maxConnections:R,addressMap:F,onLimit:D}))};return r&&p("internal",26379,t.maxConnections,
-    h=>h&&i.tls?.transition?tn(c,l()):Ke),a&&p("external",pt,a.maxConnections,()=>nn({...a,hasReadPorts:r},[c,l()])),await Promise.all([...o.values()].map(h=>h.listen())),
-    o}function pi(i,e,t){let n={"connection-limit":`Refused an ${e} client of Sentinel, because ${t} are connected. Raise the memory in resources.gateway and resour\
+    e),!(this.bufferedBytes<=on)){for(let t of this.sessions)this.measure(t);for(let t of[...this.sessions].sort((n,s)=>s.bufferedBytes-n.bufferedBytes)){if(this.bufferedBytes<=
+    on)return;this.countLimit("buffer-limit"),this.end(t)}}}measure(e){let t=e.client.writableLength+e.sentinel.writableLength+e.rewriter.bufferedBytes;this.bufferedBytes+=
+    t-e.bufferedBytes,e.bufferedBytes=t}end(e){this.sessions.delete(e)&&(this.bufferedBytes-=e.bufferedBytes,e.client.destroy(),e.sentinel.destroy())}};var pi=1e3;async function dn(i,e=Z("gateway")){let{front:t,bind:n,runDir:s,holdsReplies:r}=i,o=new Map;if(!t)return o;let{external:a,members:c}=t,d={host:n,sentinel:{
+    path:(0,cn.join)(s,Ht)},tls:i.tls&&ne(i.tls,s)},l=()=>{let h=Kt({...c,runDir:s});if(!h)throw new Error("The agent has not yet resolved the addresses of the memb\
+    ers.");return h},p=(h,m,R,F)=>{let D=hi(e,h,R);o.set(h,new re({...d,port:m,maxConnections:R,addressMap:F,onLimit:D}))};return r&&p("internal",26379,t.maxConnections,
+    h=>h&&i.tls?.transition?nn(c,l()):je),a&&p("external",ht,a.maxConnections,()=>sn({...a,hasReadPorts:r},[c,l()])),await Promise.all([...o.values()].map(h=>h.listen())),
+    o}function hi(i,e,t){let n={"connection-limit":`Refused an ${e} client of Sentinel, because ${t} are connected. Raise the memory in resources.gateway and resour\
     ces.sentinel.`,"buffer-limit":`Closed an ${e} client of Sentinel, because its unread data has filled the buffers.`},s=new Map;return r=>{let o=performance.now();
-    o-(s.get(r)??-1/0)<ui||(s.set(r,o),i({event:`sentinel-${r}`,message:n[r]}))}}function dn(i){return[...i.values()].reduce((e,{dropped:t})=>e+t["connection-limit"],
-    0)}function ln(i){let e=[...i].map(([n,s])=>[{clients:n},s.connections]),t=[...i].flatMap(([n,s])=>Object.entries(s.dropped).map(([r,o])=>[{clients:n,reason:r},
+    o-(s.get(r)??-1/0)<pi||(s.set(r,o),i({event:`sentinel-${r}`,message:n[r]}))}}function ln(i){return[...i.values()].reduce((e,{dropped:t})=>e+t["connection-limit"],
+    0)}function un(i){let e=[...i].map(([n,s])=>[{clients:n},s.connections]),t=[...i].flatMap(([n,s])=>Object.entries(s.dropped).map(([r,o])=>[{clients:n,reason:r},
     o]));return[S("front_connections","Open client connections to Sentinel through the front (the gateway's Sentinel proxy).",e),T("front_dropped_connections_total",
-    "Client connections that the front (the gateway's Sentinel proxy) has closed, by reason.",t)]}var ls=require("node:events"),at=require("node:fs");function M(i){let e=0;for(let s of i){e+=16;for(let r of s)e+=16+Buffer.byteLength(r)}let t=Buffer.allocUnsafe(e),n=0;for(let s of i){n+=t.write(`*${s.length}\r
+    "Client connections that the front (the gateway's Sentinel proxy) has closed, by reason.",t)]}var us=require("node:events"),ct=require("node:fs");function w(i){let e=0;for(let s of i){e+=16;for(let r of s)e+=16+Buffer.byteLength(r)}let t=Buffer.allocUnsafe(e),n=0;for(let s of i){n+=t.write(`*${s.length}\r
     `,n,"latin1");for(let r of s)n+=t.write(`$${Buffer.byteLength(r)}\r
     `,n,"latin1"),n+=typeof r=="string"?t.write(r,n):r.copy(t,n),n+=t.write(`\r
-    `,n,"latin1")}return t.subarray(0,n)}function un(i){return`*${i.length}\r
+    `,n,"latin1")}return t.subarray(0,n)}function pn(i){return`*${i.length}\r
     ${i.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}function E(i){return Array.isArray(i)}function pn(i){let e=i.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||i.startsWith(
-    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function hn(i){return i.kind!=="silent"?i.message:i.message??`n\
-    o reply within ${Math.round(i.afterMs)} ms`}var $=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    `).join("")}`}function E(i){return Array.isArray(i)}function hn(i){let e=i.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||i.startsWith(
+    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function fn(i){return i.kind!=="silent"?i.message:i.message??`n\
+    o reply within ${Math.round(i.afterMs)} ms`}var W=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
-    timeout=setTimeout(t,Math.min(e,this.ms))}};var fn=["subscribe","psubscribe","ssubscribe"],hi=["message","pmessage","smessage"],fi=["CLIENT","REPLY","SKIP"],mi=1e3,yi=1e4,v=class i{constructor(e,t){this.endpoint=
+    timeout=setTimeout(t,Math.min(e,this.ms))}};var mn=["subscribe","psubscribe","ssubscribe"],fi=["message","pmessage","smessage"],mi=["CLIENT","REPLY","SKIP"],yi=1e3,gi=1e4,v=class i{constructor(e,t){this.endpoint=
     e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new se((n,s)=>this.receive(n,s),t.
-    limits,t.encoding),this.socket=Pe(e,n=>this.take(n)),this.socket.on("error",n=>this.end(Mt(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
+    limits,t.encoding),this.socket=Fe(e,n=>this.take(n)),this.socket.on("error",n=>this.end(Nt(n,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
     ed",message:"the connection was closed"})),t.idleTimeoutMs&&this.closeWhenIdle(t.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.
     now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,t={}){return new i(
     e,t)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.pending[this.
     replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,t,n){if(this.ended)return Promise.
-    resolve(this.ended);let s=this.pending[this.replied],r=this.pending.length-this.replied;if(s&&r>=(this.options.maxPending??yi)){let o=performance.now()-s.sentAt;
-    return Promise.resolve({kind:"silent",afterMs:o,message:`${r} commands without a reply`})}return n&&this.outbox.push(fi,n),new Promise(o=>this.enqueue(e,o,t))}close(){
+    resolve(this.ended);let s=this.pending[this.replied],r=this.pending.length-this.replied;if(s&&r>=(this.options.maxPending??gi)){let o=performance.now()-s.sentAt;
+    return Promise.resolve({kind:"silent",afterMs:o,message:`${r} commands without a reply`})}return n&&this.outbox.push(mi,n),new Promise(o=>this.enqueue(e,o,t))}close(){
     this.finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.
-    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=mi}=this.endpoint,n=kt(this.endpoint);this.connectTimer=new $(t,()=>{this.readyAt===
-    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let r=s.kind==="error"&&Ot(s.message);s.kind==="reply"||r?
+    end({kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:t=yi}=this.endpoint,n=Ot(this.endpoint);this.connectTimer=new W(t,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let r=s.kind==="error"&&Mt(s.message);s.kind==="reply"||r?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,t,n){
-    let s=performance.now(),r=fn.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:r};if(n!==void 0){let a=()=>Ve(o,{kind:"silent",
-    afterMs:performance.now()-s});o.timer=new $(n,a)}this.pending.push(o),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
-    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(gi)?e.map(un).join(""):M(e)),this.
+    let s=performance.now(),r=mn.includes(String(e[0]).toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:r};if(n!==void 0){let a=()=>qe(o,{kind:"silent",
+    afterMs:performance.now()-s});o.timer=new W(n,a)}this.pending.push(o),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
+    !1,this.flush()}))}flush(){if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(vi)?e.map(pn).join(""):w(e)),this.
     outbox=[]}take(e){if(!this.ended)try{this.parser.take(e)}catch(t){if(!(t instanceof y))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.
-    ended)return;let n=E(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&fn.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
-    0)return}else if(E(e)&&(t||this.subscribed&&hi.includes(String(n)))){this.options.onPush?.(e);return}let r=vi(e);s&&2*++this.replied>=this.pending.length&&(this.
-    pending.splice(0,this.replied),this.replied=0),s?Ve(s,r):r.kind!=="reply"?this.end(r):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
+    ended)return;let n=E(e)?e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&mn.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>
+    0)return}else if(E(e)&&(t||this.subscribed&&fi.includes(String(n)))){this.options.onPush?.(e);return}let r=bi(e);s&&2*++this.replied>=this.pending.length&&(this.
+    pending.splice(0,this.replied),this.replied=0),s?qe(s,r):r.kind!=="reply"?this.end(r):this.end({kind:"refused",message:"malformed reply: it arrived while no com\
     mand was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){
-    if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Ve(t,e);this.settleReady(e),this.
-    settleClosed(e)}}};async function mn(i,e,t=1e3,n){let s=Math.min(i.connectTimeoutMs??t,t),r=v.open({...i,connectTimeoutMs:s},{limits:n}),o=await r.send(e,t);return r.
-    close(),o}function gi(i){return i.every(e=>typeof e=="string")}function Ve(i,e){let{settle:t,timer:n}=i;i.settle=void 0,i.timer=void 0,n?.stop(),t?.(e)}function vi(i){
-    return typeof i!="object"||i===null||E(i)?{kind:"reply",reply:i}:{kind:pn(i.error),message:i.error}}function N(i){return i.reduce((e,{length:t})=>e+t+64,0)}var ae=class{generations=[];bytes=0;add(e,t){let n=e?N(e):1/0;if(!e||this.bytes+n>2097152){this.generations=
+    if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))qe(t,e);this.settleReady(e),this.
+    settleClosed(e)}}};async function yn(i,e,t=1e3,n){let s=Math.min(i.connectTimeoutMs??t,t),r=v.open({...i,connectTimeoutMs:s},{limits:n}),o=await r.send(e,t);return r.
+    close(),o}function vi(i){return i.every(e=>typeof e=="string")}function qe(i,e){let{settle:t,timer:n}=i;i.settle=void 0,i.timer=void 0,n?.stop(),t?.(e)}function bi(i){
+    return typeof i!="object"||i===null||E(i)?{kind:"reply",reply:i}:{kind:hn(i.error),message:i.error}}function N(i){return i.reduce((e,{length:t})=>e+t+64,0)}var ae=class{generations=[];bytes=0;add(e,t){let n=e?N(e):1/0;if(!e||this.bytes+n>2097152){this.generations=
     [{ticket:t,keys:void 0,bytes:0}],this.bytes=0;return}this.generations.at(-1)?.ticket!==t&&this.generations.push({ticket:t,keys:new Set,bytes:0});let s=this.generations.
     at(-1);if(s.keys){for(let r of e)s.keys.add(r);s.bytes+=n,this.bytes+=n}}confirm(e){let{generations:t}=this;for(;t[0]&&t[0].ticket<=e;)this.bytes-=t.shift().bytes}includeAny(e){
-    for(let{keys:t}of this.generations)for(let n of e)if(t?.has(n)??!0)return!0;return!1}};function yn(i,e){return i.offset>e}function qe(i,e){return e===void 0||e!==i}function gn({replicas:i,fsynced:e},{peers:t,required:n},s,r,o){let a=i.filter(p=>p.
-    state==="online"&&yn(p,s)),c=a.filter(({port:p})=>p!==0),d=t.filter(p=>c.some(({host:h})=>h===p)).length;if(d<n)return["WAIT",a.length+n-d];if(!r||!e)return;let l=n+
-    c.length-d;return e.replicas<l?["WAITAOF",l]:e.locally||o?void 0:"flush"}function vn(i,e,t){return i.filter(n=>n===e).length>=t}function bn({previous:i},e,t){return i?.
-    replicationId===e&&yn(i,t)}var Rn=100,bi=250,Ri=10,Sn=1e3,Si=1e4,Ei=2e3,Ai=2,Ti=2**20,ce=class{constructor(e,t){this.host=e;this.nextTicket=t}host;nextTicket;watch;retryAt=-1/0;isScheduled=!1;changesSinceRead=0;check(e,t,n){
-    this.changesSinceRead=0;let s=this.watch??this.start(t);return!s||s.uncheckedBytes>Ti||s.changed.includeAny(e)?!1:(s.uncheckedBytes+=N(e),s.unchecked.push({keys:e,
+    for(let{keys:t}of this.generations)for(let n of e)if(t?.has(n)??!0)return!0;return!1}};function gn(i,e){return i.offset>e}function Ge(i,e){return e===void 0||e!==i}function vn({replicas:i,fsynced:e},{peers:t,required:n},s,r,o){let a=i.filter(p=>p.
+    state==="online"&&gn(p,s)),c=a.filter(({port:p})=>p!==0),d=t.filter(p=>c.some(({host:h})=>h===p)).length;if(d<n)return["WAIT",a.length+n-d];if(!r||!e)return;let l=n+
+    c.length-d;return e.replicas<l?["WAITAOF",l]:e.locally||o?void 0:"flush"}function bn(i,e,t){return i.filter(n=>n===e).length>=t}function Rn({previous:i},e,t){return i?.
+    replicationId===e&&gn(i,t)}function Sn({previous:i},e,t){return i?.replicationId===e&&i.offset>=t}var En=100,Ri=250,Si=10,An=1e3,Ei=1e4,Ai=2e3,Ti=2,_i=2**20,ce=class{constructor(e,t){this.host=e;this.nextTicket=t}host;nextTicket;watch;retryAt=-1/0;isScheduled=!1;changesSinceRead=0;check(e,t,n){
+    this.changesSinceRead=0;let s=this.watch??this.start(t);return!s||s.uncheckedBytes>_i||s.changed.includeAny(e)?!1:(s.uncheckedBytes+=N(e),s.unchecked.push({keys:e,
     done:n})===1&&this.schedule(),!0)}confirmed(e){this.watch?.changed.confirm(e)}stop(){let{watch:e}=this;if(e){this.watch=void 0;for(let t of[e.keys,...e.witnesses])
     t.close();for(let{done:t}of[...[...e.checks].flatMap(({reads:n})=>n),...e.unchecked])t(!1)}}start(e){let{host:t}=this,n=t.now();if(n<this.retryAt)return;this.retryAt=
-    n+Sn;let s=t.term();if(s===void 0)return;let r=new ae;return this.watch={term:s,required:e.required,keys:t.watchKeys(e,o=>{r.add(o,this.nextTicket()),this.changesSinceRead+=
+    n+An;let s=t.term();if(s===void 0)return;let r=new ae;return this.watch={term:s,required:e.required,keys:t.watchKeys(e,o=>{r.add(o,this.nextTicket()),this.changesSinceRead+=
     o?.length??0}),witnesses:e.peers.map(o=>t.connectWitness(o)),changed:r,checks:new Set,unchecked:[],uncheckedBytes:0,witnessedAt:-1/0,usedAt:n},this.tick(this.watch),
-    this.watch}schedule(){this.isScheduled||(this.isScheduled=!0,this.host.defer(()=>{this.isScheduled=!1;let{watch:e}=this;e&&e.unchecked.length>0&&e.checks.size<Ai&&
+    this.watch}schedule(){this.isScheduled||(this.isScheduled=!0,this.host.defer(()=>{this.isScheduled=!1;let{watch:e}=this;e&&e.unchecked.length>0&&e.checks.size<Ti&&
     this.run(e)}))}run(e){let{host:t}=this,n={reads:e.unchecked.splice(0),since:t.now()},s=()=>t.now()-e.witnessedAt<t.maxStaleMs,r=()=>t.term()===e.term,o=!s(),a=o?
     2:1,c=d=>{if(this.watch===e)if(!d)this.fail();else{if(--a>0)return;!o&&!s()?([o,a]=[!0,1],this.askPeers(e,c)):this.finish(e,n)}};e.usedAt=n.since,e.uncheckedBytes=
     0,e.checks.add(n),e.keys.sync(d=>c(d&&r())),o&&this.askPeers(e,c)}askPeers(e,t,n=e.required){let{witnesses:s,term:r,required:o}=e,a=this.host.now(),c=[],d=[...s],
-    l=!1,p=()=>{if(!l&&this.watch===e)for(let m of d.splice(0))h(m)},h=m=>m.ask(R=>{l||(c.push(R),R===r&&s.unshift(...s.splice(s.indexOf(m),1)),l=vn(c,r,o),l&&(e.witnessedAt=
-    Math.max(e.witnessedAt,a)),l||c.length===s.length?t(l):R!==r&&p())});for(let m of d.splice(0,n))h(m);d.length>0&&this.host.after(Ri,p)}finish(e,t){let n=0;e.checks.
+    l=!1,p=()=>{if(!l&&this.watch===e)for(let m of d.splice(0))h(m)},h=m=>m.ask(R=>{l||(c.push(R),R===r&&s.unshift(...s.splice(s.indexOf(m),1)),l=bn(c,r,o),l&&(e.witnessedAt=
+    Math.max(e.witnessedAt,a)),l||c.length===s.length?t(l):R!==r&&p())});for(let m of d.splice(0,n))h(m);d.length>0&&this.host.after(Si,p)}finish(e,t){let n=0;e.checks.
     delete(t);for(let{keys:s,done:r}of t.reads){let o=!e.changed.includeAny(s);o&&n++,r(o)}this.host.report.readClean(n),e.unchecked.length>0&&this.schedule()}fail(){
-    this.retryAt=this.host.now()+Sn,this.stop()}tick(e){let{host:t}=this;t.after(Math.min(Rn,t.maxStaleMs/2||Rn),()=>{if(this.watch!==e)return;let[n]=e.checks;n&&t.
-    now()-n.since>=bi?this.fail():t.now()-e.usedAt>=Si||this.changesSinceRead>Ei?this.stop():(this.askPeers(e,()=>{},1/0),this.tick(e))})}};var de=class{constructor(e){this.host=e}host;markerWaits=[];fsyncMs=0;isOpen=!0;delayed=[];awaited=1/0;observeMarker(e){let{markerWaits:t}=this;t.push(Math.min(
+    this.retryAt=this.host.now()+An,this.stop()}tick(e){let{host:t}=this;t.after(Math.min(En,t.maxStaleMs/2||En),()=>{if(this.watch!==e)return;let[n]=e.checks;n&&t.
+    now()-n.since>=Ri?this.fail():t.now()-e.usedAt>=Ei||this.changesSinceRead>Ai?this.stop():(this.askPeers(e,()=>{},1/0),this.tick(e))})}};var de=class{constructor(e){this.host=e}host;markerWaits=[];fsyncMs=0;isOpen=!0;delayed=[];awaited=1/0;observeMarker(e){let{markerWaits:t}=this;t.push(Math.min(
     e,250))>16&&t.shift();let n=t.filter(s=>s>=2).sort((s,r)=>r-s);this.fsyncMs=n[7]??0}close(){this.isOpen=this.fsyncMs===0&&this.delayed.length===0}submit(e,t){let{
     delayed:n}=this;this.isOpen||!t()?e():n.push(e)>=this.awaited?this.startGroup():n.length===1&&this.startWithin(Math.min(5*this.fsyncMs,250))}released(e){e===0||
     this.fsyncMs===0?this.startGroup():(this.awaited=(this.awaited===1/0?this.delayed.length:this.awaited)+e,this.startWithin(.4*this.fsyncMs))}startGroup(){let{delayed:e}=this;
-    this.delayed=[],this.isOpen=!0,this.awaited=1/0;for(let t of e)t()}startWithin(e){let{delayed:t}=this;this.host.after(Math.round(e),()=>this.delayed===t&&this.startGroup())}};var le=class{constructor(e){this.host=e}host;asked=new Set;states=new Map;ask(e,t,n){let{states:s}=this;for(let r of e)this.asked.has(r)||(this.asked.add(r),this.
-    host.askPeer(r,o=>{this.asked.delete(r),s.set(r,_i(o,t)),typeof o=="object"&&o.role==="master"&&o.replicationId!==t.replicationId&&n(r,o)}))}reset(){(this.states.
-    size>0||this.asked.size>0)&&(this.states=new Map)}haveMajority(e,...t){return 2*e.filter(s=>t.includes(this.states.get(s)??"here")).length>e.length+1}};function _i(i,{
-    replicationId:e}){return i==="down"?"down":typeof i=="string"||i.linkUp&&i.replicationId!==e?"away":"here"}var ue=3e4,En=250,wi=10,xi=25,An=1e3,ki=2,Oi=.8,Tn="NOREPLICAS Not enough good replicas to confirm a reply.",Mi="READONLY You can't write against a read only re\
-    plica. This port serves only the master's clients.",Ni="MASTERDOWN This server is not the master, and is not connected to one.",_n="the server's role or replica\
-    tion ID has changed",pe=class{constructor(e){this.host=e;this.groups=new de(e),this.peers=new le(e),this.reads=new ce(e,()=>this.openBatch?.ticket??this.lastTicket+
-    1)}host;sessions=new Set;tenure;access={peers:[],required:1/0,timeoutMs:0};batches=[];openBatch;orphans;confirmation;link;spareLink;nextMarker;confirmedVersion;writesInARow=0;groups;reads;isScheduled=!1;isWatching=!1;awaitsReply=!1;lacksReplicas=!1;lastTicket=0;peers;drains=[];suspension;get waitedMs(){
+    this.delayed=[],this.isOpen=!0,this.awaited=1/0;for(let t of e)t()}startWithin(e){let{delayed:t}=this;this.host.after(Math.round(e),()=>this.delayed===t&&this.startGroup())}};function ue(i){return new Set(i.flatMap(({replies:e})=>e.map(({session:t})=>t)))}var le=class{constructor(e,t){this.tenure=e;this.batches=t;let n=t.flatMap(({replies:r,
+    ticket:o})=>r.map(a=>({...a,ticket:o}))),s=new Map(n.map(r=>[r.session,r]));this.writes=[...s.values()].filter(({offset:r})=>r!==void 0),this.sessions=new Set([
+    ...ue(this.provenBy(()=>!0)),...this.writes.map(({session:r})=>r)])}tenure;batches;sessions;writes;release(e){let{replicationId:t}=this.tenure;for(let{replies:n,
+    ticket:s}of this.provenBy(r=>Rn(e,t,r)))for(let{release:r}of n)r(s);for(let{release:n,ticket:s,offset:r=1/0}of this.writes)Sn(e,t,r)&&n(s)}provenBy(e){let{batches:t}=this;
+    return t.slice(0,t.findLastIndex(({offset:n})=>n!==void 0&&e(n))+1)}};var pe=class{constructor(e){this.host=e}host;asked=new Set;states=new Map;ask(e,t,n){let{states:s}=this;for(let r of e)this.asked.has(r)||(this.asked.add(r),this.
+    host.askPeer(r,o=>{this.asked.delete(r),s.set(r,wi(o,t)),typeof o=="object"&&o.role==="master"&&o.replicationId!==t.replicationId&&n(r,o)}))}reset(){(this.states.
+    size>0||this.asked.size>0)&&(this.states=new Map)}haveMajority(e,...t){return 2*e.filter(s=>t.includes(this.states.get(s)??"here")).length>e.length+1}};function wi(i,{
+    replicationId:e}){return i==="down"?"down":typeof i=="string"||i.linkUp&&i.replicationId!==e?"away":"here"}var he=3e4,Tn=250,xi=10,ki=25,_n=1e3,Oi=2,Mi=.8,wn="NOREPLICAS Not enough good replicas to confirm a reply.",Ni="READONLY You can't write against a read only re\
+    plica. This port serves only the master's clients.",Li="MASTERDOWN This server is not the master, and is not connected to one.",xn="the server's role or replica\
+    tion ID has changed",fe=class{constructor(e){this.host=e;this.groups=new de(e),this.peers=new pe(e),this.reads=new ce(e,()=>this.openBatch?.ticket??this.lastTicket+
+    1)}host;sessions=new Set;tenure;access={peers:[],required:1/0,timeoutMs:0};batches=[];openBatch;orphans;closeOrphans=()=>{};confirmation;link;spareLink;nextMarker;confirmedVersion;writesInARow=0;groups;reads;isScheduled=!1;isWatching=!1;awaitsReply=!1;lacksReplicas=!1;lastTicket=0;peers;drains=[];suspension;get waitedMs(){
     let[e]=this.batches;return e?this.host.now()-e.since:0}prepare(){this.link?.isClosed!==!1&&this.collect()}accept(e){this.collect().clients.push(e)}submit(e,t){this.
     watch(),this.groups.submit(()=>{this.awaitsReply=!0,e()},t)}check(e,t,n){return this.tenure?.role!=="master"||this.suspension||!this.sessions.has(e)?!1:(this.awaitsReply=
     !1,this.reads.check(t,this.access,n))}hold(e,t){if(!this.sessions.has(e))return 1/0;this.awaitsReply=!1;let{replies:n,ticket:s}=this.collect();return n.push({session:e,
-    release:t}),s}ended(e){this.sessions.delete(e)}drain(e){this.suspend(2*An),this.groups.startGroup(),this.drains.push(e),this.collect()}close(){this.fail("server\
-    -unavailable","the gateway is stopping"),this.orphans?.close()}collect(){return this.openBatch?this.openBatch:(this.openBatch={ticket:++this.lastTicket,since:this.
-    host.now(),replies:[],clients:[]},this.batches.push(this.openBatch),this.schedule(),this.watch(),this.openBatch)}schedule(){this.isScheduled||(this.isScheduled=
-    !0,this.host.defer(()=>{this.isScheduled=!1;try{this.confirmation?this.markAhead():this.batches.length>0?this.confirm():this.drains.length>0&&this.finishDrain()}catch(e){
-    this.fail("server-unavailable",e.message)}}))}openLink(){return this.link?.isClosed===!1?this.link:(this.tenure?.role==="replica"&&this.endTenure("server-unavai\
-    lable","the server closed the connection"),this.access=this.host.access(),this.confirmedVersion=void 0,this.link=this.host.connect(),this.link)}confirm(){let e=this.
-    openLink(),{nextMarker:t,spareLink:n}=this;if(this.nextMarker=void 0,this.tenure?.role!=="master"){let s=this.batches.length;this.confirmation={},this.openBatch=
-    void 0,e.info(this.ifSameTenure(this.confirmation,r=>this.checkRole(r,s)),!1)}else t&&n?.isClosed===!1?([this.link,this.spareLink]=[n,e],this.waitForMajority(n,
-    t)):this.waitForMajority(e,this.mark(e,this.tenure))}markAhead(){let{tenure:e,openBatch:t,nextMarker:n}=this;e?.role!=="master"||!t?.replies.length||n?.isPublished===
-    !1||(this.spareLink?.isClosed!==!1&&(this.spareLink=this.host.connect()),this.nextMarker=this.mark(this.spareLink,e))}mark(e,t){let n=this.host.now(),s={batch:this.
-    batches.at(-1),offset:1/0,isPublished:!1};this.openBatch=void 0;let r=o=>{this.nextMarker===s&&(this.nextMarker=void 0),this.confirmation===s&&this.retryOrFail(
-    o)};return e.info(o=>{"kind"in o?r(o):wn(t,o)?(s.offset=o.offset,s.fileVersion=o.fileVersion,s.batch.offset??=o.offset,s.fileSize=o.fileSize,qe(this.confirmedVersion,
-    o.fileVersion)&&this.flush(s,this.host.now()-n)):this.tenure===t&&this.endTenure("role-changed",_n)},!0),e.publish(o=>{s.isPublished=!o,o?r(o):this.openBatch&&this.
-    schedule()}),s}flush(e,t){e.flush="running",e.batch.replies.length>0&&this.groups.close(),this.host.file.flush(e.fileSize,(n,s)=>{e.flush=n?"done":"failed",this.
-    groups.observeMarker(Math.max(t,s)),this.confirmation===e&&(e.afterFlush?e.afterFlush():s>=Oi&&this.host.requestAcks(this.access))})}afterFlush(e,t){e.flush===void 0&&
-    this.flush(e,0),e.flush==="running"?e.afterFlush=t:this.confirmLater()}waitForMajority(e,t){let{access:n}=this,s=()=>qe(this.confirmedVersion,t.fileVersion),r=(o,a)=>{
-    let c=l=>{let p=gn(l,n,t.offset,s(),t.flush==="done");if(p==="flush")return this.afterFlush(t,()=>c(l));if(!p)return this.writesInARow=s()?this.writesInARow+1:0,
-    this.confirmedVersion=t.fileVersion,this.reads.confirmed(t.batch.ticket),this.release(l,this.batches.indexOf(t.batch)+1);this.lacksReplicas=Ci(l,n)<n.required,r(
-    ...p)},d=t.offset===1/0?this.writesInARow>=ki:s();e.wait(o,a,this.ifSameTenure(t,c),d)};this.confirmation=t,r("WAIT",n.required),this.markAhead()}ifSameTenure(e,t){
-    return n=>{this.confirmation===e&&("kind"in n?this.retryOrFail(n):!this.tenure||wn(this.tenure,n)?t(n):this.endTenure("role-changed",_n))}}checkRole(e,t){this.tenure??=
-    e,e.role==="master"?this.confirmAgain():e.linkUp?this.release(e,t):this.fail("server-unavailable","this replica is not connected to a master")}confirmAgain(){this.
-    confirmation=void 0,this.schedule()}release(e,t){let n=this.batches.splice(0,t);this.peers.reset(),this.lacksReplicas=!1,e.role==="master"?(this.host.report.confirmed(
-    (this.host.now()-n[0].since)/1e3),this.releaseOrphans(e)):this.suspension&&this.suspend(0),this.groups.isOpen||this.groups.released(je(n).size);for(let{replies:s,
-    clients:r,ticket:o}of n){for(let{release:a}of s)a(o);for(let a of r)this.admit(a,e);s.length>0&&this.drains.length>0&&this.suspension&&this.collect()}this.confirmAgain()}admit(e,{
-    role:t}){if(e.port==="master"&&t!=="master"){this.refuse([e],"not-master","a client connected to the master-only port, but this server is a replica",Mi);return}
-    let n=e.admit();n&&(this.sessions.add(n),this.suspension&&n.suspend(!0),n.start())}refuse(e,t,n,s){for(let r of e)r.refuse(s);this.host.report.closed(t,e.length,
-    n)}takeClients(){return this.batches.flatMap(({clients:e})=>e.splice(0))}retryOrFail(e){let{tenure:t}=this;if(e.kind==="busy"||e.kind==="silent"){if(t)for(let n of this.
-    takeClients())this.admit(n,t)}else if(e.kind==="refused"&&!e.isNotListening&&t?.role==="master")this.refuse(this.takeClients(),"server-unavailable",e.message);else{
-    this.fail("server-unavailable",hn(e));return}this.confirmLater()}confirmLater(){let e={};this.confirmation=e,this.host.after(wi,()=>this.confirmation===e&&this.
-    confirmAgain())}fail(e,t){this.endTenure(e,t),this.refuse(this.takeClients(),e,t,e==="unconfirmed"?Tn:Ni),this.batches=[],this.openBatch=void 0}endTenure(e,t){let{
-    tenure:n,host:s}=this;this.reads.stop(),s.file.reset();let r=this.batches.map(d=>({...d,replies:d.replies.splice(0)})),o=e==="unconfirmed"?[]:xn(r,()=>!0),a=je(
-    o),c=d=>s.report.closed(e,d.filter(l=>l.close()).length,t);if(c([...this.sessions].filter(d=>!a.has(d))),this.sessions.clear(),this.groups.startGroup(),this.awaitsReply=
-    !1,this.tenure=void 0,this.peers.reset(),this.lacksReplicas=!1,this.link?.close(),this.spareLink?.close(),this.nextMarker=void 0,this.confirmAgain(),!(!n||a.size===
-    0)){for(let d of a)d.suspend(!0);this.orphans?.close(),this.orphans={tenure:n,batches:o,close:()=>{this.orphans=void 0,c([...a])}},this.pollForOrphans(this.orphans,
-    s.now()+this.access.timeoutMs)}}pollForOrphans(e,t){this.host.after(xi,()=>{this.orphans===e&&this.host.now()>=t&&e.close(),this.orphans===e&&(this.findNewMaster(
+    release:t}),s}noteWrite(e,t){let n=r=>r.session===e,s=this.batches.findLast(({replies:r})=>r.some(n))?.replies.findLast(n);s&&(s.offset=t)}ended(e){this.sessions.
+    delete(e)}drain(e){this.suspend(2*_n),this.groups.startGroup(),this.drains.push(e),this.collect()}close(){this.fail("server-unavailable","the gateway is stoppin\
+    g"),this.closeOrphans()}collect(){return this.openBatch?this.openBatch:(this.openBatch={ticket:++this.lastTicket,since:this.host.now(),replies:[],clients:[]},this.
+    batches.push(this.openBatch),this.schedule(),this.watch(),this.openBatch)}schedule(){this.isScheduled||(this.isScheduled=!0,this.host.defer(()=>{this.isScheduled=
+    !1;try{this.confirmation?this.markAhead():this.batches.length>0?this.confirm():this.drains.length>0&&this.finishDrain()}catch(e){this.fail("server-unavailable",
+    e.message)}}))}openLink(){return this.link?.isClosed===!1?this.link:(this.tenure?.role==="replica"&&this.endTenure("server-unavailable","the server closed the c\
+    onnection"),this.access=this.host.access(),this.confirmedVersion=void 0,this.link=this.host.connect(),this.link)}confirm(){let e=this.openLink(),{nextMarker:t,spareLink:n}=this;
+    if(this.nextMarker=void 0,this.tenure?.role!=="master"){let s=this.batches.length;this.confirmation={},this.openBatch=void 0,e.info(this.ifSameTenure(this.confirmation,
+    r=>this.checkRole(r,s)),!1)}else t&&n?.isClosed===!1?([this.link,this.spareLink]=[n,e],this.waitForMajority(n,t)):this.waitForMajority(e,this.mark(e,this.tenure))}markAhead(){
+    let{tenure:e,openBatch:t,nextMarker:n}=this;e?.role!=="master"||!t?.replies.length||n?.isPublished===!1||(this.spareLink?.isClosed!==!1&&(this.spareLink=this.host.
+    connect()),this.nextMarker=this.mark(this.spareLink,e))}mark(e,t){let n=this.host.now(),s={batch:this.batches.at(-1),offset:1/0,isPublished:!1};this.openBatch=void 0;
+    let r=o=>{this.nextMarker===s&&(this.nextMarker=void 0),this.confirmation===s&&this.retryOrFail(o)};return e.info(o=>{"kind"in o?r(o):kn(t,o)?(s.offset=o.offset,
+    s.fileVersion=o.fileVersion,s.batch.offset??=o.offset,s.fileSize=o.fileSize,Ge(this.confirmedVersion,o.fileVersion)&&this.flush(s,this.host.now()-n)):this.tenure===
+    t&&this.endTenure("role-changed",xn)},!0),e.publish(o=>{s.isPublished=!o,o?r(o):this.openBatch&&this.schedule()}),s}flush(e,t){e.flush="running",e.batch.replies.
+    length>0&&this.groups.close(),this.host.file.flush(e.fileSize,(n,s)=>{e.flush=n?"done":"failed",this.groups.observeMarker(Math.max(t,s)),this.confirmation===e&&
+    (e.afterFlush?e.afterFlush():s>=Mi&&this.host.requestAcks(this.access))})}afterFlush(e,t){e.flush===void 0&&this.flush(e,0),e.flush==="running"?e.afterFlush=t:this.
+    confirmLater()}waitForMajority(e,t){let{access:n}=this,s=()=>Ge(this.confirmedVersion,t.fileVersion),r=(o,a)=>{let c=l=>{let p=vn(l,n,t.offset,s(),t.flush==="do\
+    ne");if(p==="flush")return this.afterFlush(t,()=>c(l));if(!p)return this.writesInARow=s()?this.writesInARow+1:0,this.confirmedVersion=t.fileVersion,this.reads.confirmed(
+    t.batch.ticket),this.release(l,this.batches.indexOf(t.batch)+1);this.lacksReplicas=Ci(l,n)<n.required,r(...p)},d=t.offset===1/0?this.writesInARow>=Oi:s();e.wait(
+    o,a,this.ifSameTenure(t,c),d)};this.confirmation=t,r("WAIT",n.required),this.markAhead()}ifSameTenure(e,t){return n=>{this.confirmation===e&&("kind"in n?this.retryOrFail(
+    n):!this.tenure||kn(this.tenure,n)?t(n):this.endTenure("role-changed",xn))}}checkRole(e,t){this.tenure??=e,e.role==="master"?this.confirmAgain():e.linkUp?this.release(
+    e,t):this.fail("server-unavailable","this replica is not connected to a master")}confirmAgain(){this.confirmation=void 0,this.schedule()}release(e,t){let n=this.
+    batches.splice(0,t);this.peers.reset(),this.lacksReplicas=!1,e.role==="master"?(this.host.report.confirmed((this.host.now()-n[0].since)/1e3),this.releaseOrphans(
+    e)):this.suspension&&this.suspend(0),this.groups.isOpen||this.groups.released(ue(n).size);for(let{replies:s,clients:r,ticket:o}of n){for(let{release:a}of s)a(o);
+    for(let a of r)this.admit(a,e);s.length>0&&this.drains.length>0&&this.suspension&&this.collect()}this.confirmAgain()}admit(e,{role:t}){if(e.port==="master"&&t!==
+    "master"){this.refuse([e],"not-master","a client connected to the master-only port, but this server is a replica",Ni);return}let n=e.admit();n&&(this.sessions.add(
+    n),this.suspension&&n.suspend(!0),n.start())}refuse(e,t,n,s){for(let r of e)r.refuse(s);this.host.report.closed(t,e.length,n)}takeClients(){return this.batches.
+    flatMap(({clients:e})=>e.splice(0))}retryOrFail(e){let{tenure:t}=this;if(e.kind==="busy"||e.kind==="silent"){if(t)for(let n of this.takeClients())this.admit(n,t)}else if(e.
+    kind==="refused"&&!e.isNotListening&&t?.role==="master")this.refuse(this.takeClients(),"server-unavailable",e.message);else{this.fail("server-unavailable",fn(e));
+    return}this.confirmLater()}confirmLater(){let e={};this.confirmation=e,this.host.after(xi,()=>this.confirmation===e&&this.confirmAgain())}fail(e,t){this.endTenure(
+    e,t),this.refuse(this.takeClients(),e,t,e==="unconfirmed"?wn:Li),this.batches=[],this.openBatch=void 0}endTenure(e,t){let{tenure:n,host:s}=this;this.reads.stop(),
+    s.file.reset();let r=this.batches.map(c=>({...c,replies:c.replies.splice(0)})),o=n&&e!=="unconfirmed"?new le(n,r):void 0,a=c=>s.report.closed(e,c.filter(d=>d.close()).
+    length,t);if(a([...this.sessions].filter(c=>!o?.sessions.has(c))),this.sessions.clear(),this.groups.startGroup(),this.awaitsReply=!1,this.tenure=void 0,this.peers.
+    reset(),this.lacksReplicas=!1,this.link?.close(),this.spareLink?.close(),this.nextMarker=void 0,this.confirmAgain(),!!o?.sessions.size){for(let c of o.sessions)
+    c.suspend(!0);this.closeOrphans(),this.orphans=o,this.closeOrphans=()=>{this.orphans===o&&(this.orphans=void 0,a([...o.sessions]))},this.pollForOrphans(o,s.now()+
+    this.access.timeoutMs)}}pollForOrphans(e,t){this.host.after(ki,()=>{this.orphans===e&&this.host.now()>=t&&this.closeOrphans(),this.orphans===e&&(this.findNewMaster(
     e.tenure),this.collect(),this.pollForOrphans(e,t))})}findNewMaster(e){this.peers.ask(this.access.peers,e,(t,n)=>{this.tenure===e&&this.fail("role-changed",`${t}\
-     has become the master`),this.orphans?.tenure===e&&this.releaseOrphans(n)})}releaseOrphans(e){if(!this.orphans)return;let{tenure:t,batches:n,close:s}=this.orphans,
-    r=xn(n,o=>bn(e,t.replicationId,o));for(let{replies:o,ticket:a}of r)for(let{release:c}of o)c(a);s()}watch(){this.isWatching||(this.isWatching=!0,this.host.after(
-    En,()=>{if(this.isWatching=!1,this.awaitsReply&&this.batches.length===0&&(this.awaitsReply=!1,this.collect()),this.batches.length===0)return;let{tenure:e,waitedMs:t}=this;
-    e?.role==="master"?this.watchMaster(e,t):t>=ue&&this.fail("server-unavailable",`the server stalled for ${ue} ms`),this.watch()}))}watchMaster(e,t){let{peers:n,timeoutMs:s}=this.
-    access;if(t>=En&&this.findNewMaster(e),t<s)return;if(this.peers.haveMajority(n,"away")){this.fail("unconfirmed",`this master has been cut off from most servers \
-    for ${s} ms`);return}this.lacksReplicas&&this.refuseReads(e);let r=this.batches.find(({replies:o})=>o.length>0)?.since??1/0;this.host.now()-r>=ue&&this.peers.haveMajority(
-    n,"away","down")&&this.fail("unconfirmed",`most servers have been down for ${ue} ms`)}refuseReads(e){let t=je(this.batches),n=new Set([...t].filter(r=>r.refuseReads(
-    Tn)));for(let r of this.batches)r.replies=r.replies.filter(({session:o})=>!n.has(o));for(let r of this.takeClients())this.admit(r,e);let s=[this.batches[0],this.
-    openBatch,this.nextMarker?.batch,this.confirmation?.batch];this.batches=this.batches.filter(r=>r.replies.length>0||s.includes(r))}finishDrain(){this.suspension&&
-    this.suspend(An);for(let e of this.drains.splice(0))e()}suspend(e){let t=e>0?{}:void 0;this.suspension=t;for(let n of this.sessions)n.suspend(e>0);t&&this.host.
-    after(e,()=>this.suspension===t&&this.suspend(0))}};function je(i){return new Set(i.flatMap(({replies:e})=>e.map(({session:t})=>t)))}function Ci({replicas:i},{peers:e}){
-    return i.filter(({host:t,state:n})=>n==="online"&&e.includes(t)).length}function wn(i,e){return i.role===e.role&&i.replicationId===e.replicationId}function xn(i,e){
-    return i.slice(0,i.map(({offset:t})=>t!==void 0&&e(t)).lastIndexOf(!0)+1)}var kn="redis-sentinel:",ga=`${kn}agent:mark`,On=`${kn}agent:confirm`;var H=["SPUBLISH",On,""],fe=["CLIENT","SETNAME","relay-confirm"],Li=2,Ii=40,he=class{constructor(e,t){this.endpoint=e;this.usesNagle=t}endpoint;usesNagle;connection;isBusy=!1;request(e){
-    this.usesNagle||this.send(e,H,["WAIT","1",String(50)])}during(e,t){if(!this.usesNagle)return;let n=performance.now()+Ii,s=setInterval(()=>performance.now()<n?this.
-    send(e,H):r(),Li),r=()=>clearInterval(s);t.then(r)}close(){this.connection?.close()}send(e,...t){this.isBusy||((!this.connection||this.connection.state==="close\
-    d")&&(this.connection=v.open(this.endpoint(e),{setup:[fe]})),this.isBusy=!0,Promise.all(t.map(n=>this.connection?.send(n))).then(()=>{this.isBusy=!1}))}};var Pi=2**20,Bi=[["HELLO","3","SETNAME","relay-keys"],["CLIENT","NO-EVICT","ON"],["CLIENT","TRACKING","ON","BCAST"]],Fi=["LATENCY","HISTOGRAM","swapdb","client|\
-    tracking"],me=class{constructor(e,t){this.changed=t;let n=v.open(e,{encoding:"latin1",limits:{...Ue,replyBytes:Pi},onPush:([,s=null])=>t(E(s)?s:void 0)});this.connection=
-    n,Promise.all(Bi.map(s=>n.send(s))).then(s=>{s.some(({kind:r})=>r!=="reply")&&n.close(),this.syncWaiting()})}changed;connection;statistics;isSyncing=!0;waiting=[];sync(e){
+     has become the master`),this.orphans?.tenure===e&&this.releaseOrphans(n)})}releaseOrphans(e){this.orphans?.release(e),this.closeOrphans()}watch(){this.isWatching||
+    (this.isWatching=!0,this.host.after(Tn,()=>{if(this.isWatching=!1,this.awaitsReply&&this.batches.length===0&&(this.awaitsReply=!1,this.collect()),this.batches.length===
+    0)return;let{tenure:e,waitedMs:t}=this;e?.role==="master"?this.watchMaster(e,t):t>=he&&this.fail("server-unavailable",`the server stalled for ${he} ms`),this.watch()}))}watchMaster(e,t){
+    let{peers:n,timeoutMs:s}=this.access;if(t>=Tn&&this.findNewMaster(e),t<s)return;if(this.peers.haveMajority(n,"away")){this.fail("unconfirmed",`this master has b\
+    een cut off from most servers for ${s} ms`);return}this.lacksReplicas&&this.refuseReads(e);let r=this.batches.find(({replies:o})=>o.length>0)?.since??1/0;this.host.
+    now()-r>=he&&this.peers.haveMajority(n,"away","down")&&this.fail("unconfirmed",`most servers have been down for ${he} ms`)}refuseReads(e){let t=ue(this.batches),
+    n=new Set([...t].filter(r=>r.refuseReads(wn)));for(let r of this.batches)r.replies=r.replies.filter(({session:o})=>!n.has(o));for(let r of this.takeClients())this.
+    admit(r,e);let s=[this.batches[0],this.openBatch,this.nextMarker?.batch,this.confirmation?.batch];this.batches=this.batches.filter(r=>r.replies.length>0||s.includes(
+    r))}finishDrain(){this.suspension&&this.suspend(_n);for(let e of this.drains.splice(0))e()}suspend(e){let t=e>0?{}:void 0;this.suspension=t;for(let n of this.sessions)
+    n.suspend(e>0);t&&this.host.after(e,()=>this.suspension===t&&this.suspend(0))}};function Ci({replicas:i},{peers:e}){return i.filter(({host:t,state:n})=>n==="onl\
+    ine"&&e.includes(t)).length}function kn(i,e){return i.role===e.role&&i.replicationId===e.replicationId}var On="redis-sentinel:",xa=`${On}agent:mark`,Mn=`${On}agent:confirm`;var $=["SPUBLISH",Mn,""],ye=["CLIENT","SETNAME","relay-confirm"],Ii=2,Bi=40,me=class{constructor(e,t){this.endpoint=e;this.usesNagle=t}endpoint;usesNagle;connection;isBusy=!1;request(e){
+    this.usesNagle||this.send(e,$,["WAIT","1",String(50)])}during(e,t){if(!this.usesNagle)return;let n=performance.now()+Bi,s=setInterval(()=>performance.now()<n?this.
+    send(e,$):r(),Ii),r=()=>clearInterval(s);t.then(r)}close(){this.connection?.close()}send(e,...t){this.isBusy||((!this.connection||this.connection.state==="close\
+    d")&&(this.connection=v.open(this.endpoint(e),{setup:[ye]})),this.isBusy=!0,Promise.all(t.map(n=>this.connection?.send(n))).then(()=>{this.isBusy=!1}))}};var Pi=2**20,Fi=[["HELLO","3","SETNAME","relay-keys"],["CLIENT","NO-EVICT","ON"],["CLIENT","TRACKING","ON","BCAST"]],Di=["LATENCY","HISTOGRAM","swapdb","client|\
+    tracking"],ge=class{constructor(e,t){this.changed=t;let n=v.open(e,{encoding:"latin1",limits:{...Ye,replyBytes:Pi},onPush:([,s=null])=>t(E(s)?s:void 0)});this.connection=
+    n,Promise.all(Fi.map(s=>n.send(s))).then(s=>{s.some(({kind:r})=>r!=="reply")&&n.close(),this.syncWaiting()})}changed;connection;statistics;isSyncing=!0;waiting=[];sync(e){
     this.waiting.push(e),this.isSyncing||this.syncWaiting()}close(){this.connection.close()}syncWaiting(){let e=this.waiting.splice(0);this.isSyncing=e.length>0,this.
-    isSyncing&&this.connection.send(Fi).then(t=>{let n=t.kind==="reply"?String(t.reply):"";n!==this.statistics&&this.changed(),this.statistics=n,this.syncWaiting();
-    for(let s of e)s(n.includes("client|tracking"))})}};var Cn=require("node:events"),Ln=require("node:net");var U=require("node:events"),C=require("node:net"),ze=require("node:tls");function Xe(i){return i instanceof ze.TLSSocket?-1:Reflect.get(i,"_handle").fd}function Mn(i){
-    return i instanceof ze.TLSSocket?Reflect.get(i,"_parent"):i}function Je(i,e){let t={handle:Reflect.get(i,"_handle"),onread:e,allowHalfOpen:!0};return Reflect.set(
-    i,"_handle",null),new C.Socket(t).once("close",()=>i.destroy())}async function Nn(i){let e=(0,C.createServer)({pauseOnConnect:!0}).listen(0,i);await(0,U.once)(e,
-    "listening");let t=(0,C.connect)(e.address().port,i).end("?"),[[n]]=await Promise.all([(0,U.once)(e,"connection"),(0,U.once)(t,"finish")]);try{await Di(n)}catch(s){
-    throw new Error(`The relay cannot run on Node.js ${process.version}: ${s.message}. Use the default Node.js image.`)}finally{t.destroy(),e.close()}}async function Di(i){
-    let e=Buffer.alloc(1),t=Je(i,{buffer:e,callback:()=>!0});if(t.pending)throw new Error("a connection cannot be moved to another socket");if(!(Xe(t)>=0))throw new Error(
-    "a connection has no file descriptor");if(await(0,U.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var $i=6e4,In=1e4,Hi=500,Ui=22;async function Pn(i,{host:e,maxConnections:t,tls:n},s){let r=n&&new O(n,In,d=>s(()=>d)),o=d=>{try{r?.accept(d)}catch{d.destroy()}},
-    c=(0,Ln.createServer)({...{pauseOnConnect:!0,allowHalfOpen:!0,noDelay:!0},keepAlive:!0,keepAliveInitialDelay:$i},d=>{d.on("error",()=>{}),n?n.acceptsPlainText?Wi(
-    d,l=>l===Ui?o(d):s(()=>d)):o(d):s(l=>Je(d,l))});return c.maxConnections=t+Hi,await(0,Cn.once)(c.listen({host:e,port:i,backlog:c.maxConnections}),"listening"),c.
-    on("error",()=>{})}function Wi(i,e){let t=setTimeout(()=>i.destroy(),In).unref();i.once("readable",()=>{clearTimeout(t);let n=i.read();if(n===null)return void i.
-    destroy();i.unshift(n),e(n[0])})}var b=require("node:fs"),ye=require("node:path"),Bn=require("node:util");var Yi=250,Ki=1e4,Vi=500,qi=(0,Bn.promisify)(b.fdatasync),ge=class{constructor(e,t){this.folder=e;this.changed=t}folder;changed;requests=[];isRunning=!1;flushed=new Map;hasFlushed=!1;hasFailed=!1;isStalled=!1;pausedUntil=-1/0;get replacesServerFsync(){
+    isSyncing&&this.connection.send(Di).then(t=>{let n=t.kind==="reply"?String(t.reply):"";n!==this.statistics&&this.changed(),this.statistics=n,this.syncWaiting();
+    for(let s of e)s(n.includes("client|tracking"))})}};var Cn=require("node:events"),In=require("node:net");var H=require("node:events"),L=require("node:net"),Xe=require("node:tls");function Je(i){return i instanceof Xe.TLSSocket?-1:Reflect.get(i,"_handle").fd}function Nn(i){
+    return i instanceof Xe.TLSSocket?Reflect.get(i,"_parent"):i}function Qe(i,e){let t={handle:Reflect.get(i,"_handle"),onread:e,allowHalfOpen:!0};return Reflect.set(
+    i,"_handle",null),new L.Socket(t).once("close",()=>i.destroy())}async function Ln(i){let e=(0,L.createServer)({pauseOnConnect:!0}).listen(0,i);await(0,H.once)(e,
+    "listening");let t=(0,L.connect)(e.address().port,i).end("?"),[[n]]=await Promise.all([(0,H.once)(e,"connection"),(0,H.once)(t,"finish")]);try{await Wi(n)}catch(s){
+    throw new Error(`The relay cannot run on Node.js ${process.version}: ${s.message}. Use the default Node.js image.`)}finally{t.destroy(),e.close()}}async function Wi(i){
+    let e=Buffer.alloc(1),t=Qe(i,{buffer:e,callback:()=>!0});if(t.pending)throw new Error("a connection cannot be moved to another socket");if(!(Je(t)>=0))throw new Error(
+    "a connection has no file descriptor");if(await(0,H.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var $i=6e4,Bn=1e4,Hi=500,Ui=22;async function Pn(i,{host:e,maxConnections:t,tls:n},s){let r=n&&new M(n,Bn,d=>s(()=>d)),o=d=>{try{r?.accept(d)}catch{d.destroy()}},
+    c=(0,In.createServer)({...{pauseOnConnect:!0,allowHalfOpen:!0,noDelay:!0},keepAlive:!0,keepAliveInitialDelay:$i},d=>{d.on("error",()=>{}),n?n.acceptsPlainText?Yi(
+    d,l=>l===Ui?o(d):s(()=>d)):o(d):s(l=>Qe(d,l))});return c.maxConnections=t+Hi,await(0,Cn.once)(c.listen({host:e,port:i,backlog:c.maxConnections}),"listening"),c.
+    on("error",()=>{})}function Yi(i,e){let t=setTimeout(()=>i.destroy(),Bn).unref();i.once("readable",()=>{clearTimeout(t);let n=i.read();if(n===null)return void i.
+    destroy();i.unshift(n),e(n[0])})}var b=require("node:fs"),ve=require("node:path"),Fn=require("node:util");var Vi=250,Ki=1e4,ji=500,qi=(0,Fn.promisify)(b.fdatasync),be=class{constructor(e,t){this.folder=e;this.changed=t}folder;changed;requests=[];isRunning=!1;flushed=new Map;hasFlushed=!1;hasFailed=!1;isStalled=!1;pausedUntil=-1/0;get replacesServerFsync(){
     return this.hasFlushed&&!this.hasFailed&&!this.isStalled&&performance.now()>=this.pausedUntil}pause(e){let t=this.replacesServerFsync;this.pausedUntil=Math.max(
     this.pausedUntil,performance.now()+e),t&&this.changed()}flush(e,t){this.requests.push({size:e,done:t}),this.isRunning||this.run()}reset(){this.flushed=new Map,this.
     hasFlushed=!1,this.hasFailed=!1,this.changed()}async run(){for(this.isRunning=!0;this.requests.length>0;){let e=this.requests.splice(0),t=performance.now(),n=setTimeout(
-    this.stall,Yi).unref(),s=await this.flushFiles().catch(()=>{}),r=a=>!this.hasFailed&&!!a&&!!s&&s.increments+(a.includesBase?s.base:0)>=a.bytes,o=performance.now()-
-    t;clearTimeout(n),this.isStalled&&this.pause(Ki),this.isStalled=!1,e.every(({size:a})=>r(a))?this.hasFlushed||(this.hasFlushed=!0,this.changed()):this.pause(Vi);
-    for(let{size:a,done:c}of e)c(r(a),o)}this.isRunning=!1}async flushFiles(){let{folder:e,flushed:t}=this,n=Tt((0,b.readFileSync)((0,ye.join)(e,At),"utf8"));if(!n)
-    return;let s=n.base?(0,b.statSync)((0,ye.join)(e,n.base)).size:0,r=0;for(let o of t.keys())n.increments.includes(o)||t.delete(o);for(let o of n.increments){let a=(0,b.openSync)(
-    (0,ye.join)(e,o),"r");try{let{ino:c,size:d}=(0,b.fstatSync)(a),l=`${c} ${d}`;t.get(o)!==l&&await qi(a).catch(this.fail),t.set(o,l),r+=d}finally{(0,b.closeSync)(
-    a)}}return{base:s,increments:r}}stall=()=>{this.isStalled=!0,this.changed()};fail=()=>{this.hasFailed=!0,this.changed()}};var ji=1e3,ve=class{constructor(e){this.log=e}log;latency=new ee([25e-5,5e-4,.001,.0025,.005,.01,.025,.1,.5,2.5]);closedCounts=new Map;loggedAt=new Map;cleanReads=0;readClean(e){
+    this.stall,Vi).unref(),s=await this.flushFiles().catch(()=>{}),r=a=>!this.hasFailed&&!!a&&!!s&&s.increments+(a.includesBase?s.base:0)>=a.bytes,o=performance.now()-
+    t;clearTimeout(n),this.isStalled&&this.pause(Ki),this.isStalled=!1,e.every(({size:a})=>r(a))?this.hasFlushed||(this.hasFlushed=!0,this.changed()):this.pause(ji);
+    for(let{size:a,done:c}of e)c(r(a),o)}this.isRunning=!1}async flushFiles(){let{folder:e,flushed:t}=this,n=_t((0,b.readFileSync)((0,ve.join)(e,Tt),"utf8"));if(!n)
+    return;let s=n.base?(0,b.statSync)((0,ve.join)(e,n.base)).size:0,r=0;for(let o of t.keys())n.increments.includes(o)||t.delete(o);for(let o of n.increments){let a=(0,b.openSync)(
+    (0,ve.join)(e,o),"r");try{let{ino:c,size:d}=(0,b.fstatSync)(a),l=`${c} ${d}`;t.get(o)!==l&&await qi(a).catch(this.fail),t.set(o,l),r+=d}finally{(0,b.closeSync)(
+    a)}}return{base:s,increments:r}}stall=()=>{this.isStalled=!0,this.changed()};fail=()=>{this.hasFailed=!0,this.changed()}};var Gi=1e3,Re=class{constructor(e){this.log=e}log;latency=new ee([25e-5,5e-4,.001,.0025,.005,.01,.025,.1,.5,2.5]);closedCounts=new Map;loggedAt=new Map;cleanReads=0;readClean(e){
     this.cleanReads+=e}confirmed(e){this.latency.observe(e)}closed(e,t,n){if(t===0)return;this.closedCounts.set(e,(this.closedCounts.get(e)??0)+t);let s=performance.
-    now();s-(this.loggedAt.get(e)??-1/0)<ji||(this.loggedAt.set(e,s),this.log({event:"connections-closed",reason:e,message:`Closed client connections (${t}): ${n}.`}))}get refused(){
+    now();s-(this.loggedAt.get(e)??-1/0)<Gi||(this.loggedAt.set(e,s),this.log({event:"connections-closed",reason:e,message:`Closed client connections (${t}): ${n}.`}))}get refused(){
     return this.closedCounts.get("connection-limit")??0}get metrics(){return[this.latency.family("relay_confirmation_seconds","Time that replies waited for the repl\
     icas to confirm them (the longest wait in each batch)."),T("relay_clean_reads_total","Replies to reads that waited for no fsync.",this.cleanReads),T("relay_clos\
-    ed_connections_total","Client connections that the relay closed, by reason.",Rt.map(e=>[{reason:e},this.closedCounts.get(e)??0]))]}};var $n=require("node:fs"),Hn=require("node:path");var Gi=1e3,Fn={WAIT:["WAIT"],WAITAOF:["WAITAOF","0"]},Y=["INFO","replication"],zi=[...Y,"persistence","cpu"],Xi=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
-    Dn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,Ji=/^aof_current_size:(\d+).*?^aof_base_size:(\d+).*?^aof_buffer_length:(\d+)/ms,Qi=new RegExp(["rd\
+    ed_connections_total","Client connections that the relay closed, by reason.",St.map(e=>[{reason:e},this.closedCounts.get(e)??0]))]}};var $n=require("node:fs"),Hn=require("node:path");var zi=1e3,Dn={WAIT:["WAIT"],WAITAOF:["WAITAOF","0"]},Y=["INFO","replication"],Xi=[...Y,"persistence","cpu"],Ji=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
+    Wn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,Qi=/^aof_current_size:(\d+).*?^aof_base_size:(\d+).*?^aof_buffer_length:(\d+)/ms,Zi=new RegExp(["rd\
     b_changes_since_last_save:(\\d+)","rdb_last_save_time:(\\d+)","aof_enabled:1","aof_rewrite_in_progress:0","aof_rewrite_scheduled:0","aof_rewrites:(\\d+)","aof_c\
-    urrent_size:(\\d+)","aof_buffer_length:(\\d+)","used_cpu_sys_children:(\\S+)","used_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),be=class{constructor(e,t,n){
-    this.access=t;this.acks=n;this.connection=v.open(L(e,t),{setup:[["CLIENT","NO-EVICT","ON"],fe]});let s=setInterval(()=>{this.connection.send(fe)},Gi).unref();this.
+    urrent_size:(\\d+)","aof_buffer_length:(\\d+)","used_cpu_sys_children:(\\S+)","used_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),Se=class{constructor(e,t,n){
+    this.access=t;this.acks=n;this.connection=v.open(C(e,t),{setup:[["CLIENT","NO-EVICT","ON"],ye]});let s=setInterval(()=>{this.connection.send(ye)},zi).unref();this.
     connection.closed.then(()=>clearInterval(s))}access;acks;connection;hasWaitAof=!0;hasTools=!0;get isClosed(){return this.connection.state==="closed"}close(){this.
-    connection.close()}info(e,t){this.connection.send(t?zi:Y).then(n=>e(W(n,this.access)))}publish(e){this.connection.send(H).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){
-    let{connection:r}=this,o=[String(t),String(50)],a=r.send([...Fn[e],...o]);e==="WAIT"&&s&&this.hasWaitAof&&!this.hasTools&&r.send([...Fn.WAITAOF,...o]);let c=Promise.
+    connection.close()}info(e,t){this.connection.send(t?Xi:Y).then(n=>e(U(n,this.access)))}publish(e){this.connection.send($).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){
+    let{connection:r}=this,o=[String(t),String(50)],a=r.send([...Dn[e],...o]);e==="WAIT"&&s&&this.hasWaitAof&&!this.hasTools&&r.send([...Dn.WAITAOF,...o]);let c=Promise.
     all([a,this.hasWaitAof?r.send(["WAITAOF","0","0","0"]):void 0,r.send(Y)]);this.acks.during(this.access,c),c.then(([d,l,p])=>n(d.kind==="reply"?this.resultOf(l,p):
-    d))}resultOf(e,t){if(e?.kind==="error"&&e.message.startsWith("ERR unknown command")&&(this.hasWaitAof=!1),!e||!this.hasWaitAof)return W(t,this.access);if(e.kind!==
-    "reply")return e;let[n,s]=E(e.reply)?e.reply:[],r=W(t,this.access);return"kind"in r?r:(this.hasTools=r.replicas.some(({port:o})=>o===0),{...r,fsynced:{locally:n===
-    1,replicas:Number(s)}})}};async function Un(i,e){let t;try{let n=e(),{timeoutMs:s}=n;t=v.open(Qe(i,n));let r=W(await t.send(Y,s),n);if("kind"in r)return r.kind===
-    "silent"?"silent":"down";if(r.role!=="master")return r;let[o,a]=await Promise.all([["ECHO",""],Y].map(d=>t?.send(d,s))),c=o?.kind==="reply"&&a?W(a,n):void 0;return c&&
-    !("kind"in c)?c:"unconfirmed"}catch{return"down"}finally{t?.close()}}async function Wn(i,e,t,n){let s;n.addEventListener("abort",()=>s?.close());try{let r=e();if(s=
-    v.open(L(i,r)),(await s.send(H)).kind!=="reply")return 0;let o=await s.send(t),a=o.kind==="reply"?Number([o.reply].flat().at(-1)):0;return a>=r.peers.length?1/0:
-    a}catch{return 0}finally{s?.close()}}function L(i,e){let{user:t,password:n,timeoutMs:s}=e??{};return{host:i,port:0,path:i,user:t,password:n,connectTimeoutMs:s}}
-    function Qe(i,{user:e,password:t,tlsDir:n,timeoutMs:s}){let r={...i,user:e,password:t,connectTimeoutMs:s};if(n===void 0)return r;let o=a=>(0,$n.readFileSync)((0,Hn.join)(
-    n,a));return{...r,tls:{cert:o("tls.crt"),key:o("tls.key"),ca:o("ca.crt")}}}function W(i,{aliases:e}){if(i.kind!=="reply")return i;let t=String(i.reply),[,n,s="",
-    r,o="",a,c]=Xi.exec(t)??[];return r?{role:n==="slave"?"replica":"master",replicationId:r,offset:Number(a),previous:{replicationId:o,offset:Number(c)-1},fileVersion:tr(
-    t),fileSize:er(t),linkUp:s.includes("master_link_status:up"),replicas:Zi(s,e)}:{kind:"error",message:"INFO has no replication section"}}function Zi(i,e){let t=[];
-    for(let n=Dn.exec(i);n;n=Dn.exec(i)){let[,s="",r,o="",a]=n;t.push({host:e?.[s]??s,port:Number(r),state:o,offset:Number(a)})}return t}function er(i){let[,e,t,n]=Ji.
-    exec(i)??[];return e===void 0?void 0:{bytes:Number(e)+Number(n),includesBase:t!=="0"}}function tr(i){let e=Qi.exec(i);if(!e)return;let[,t,n,s,r,o,a,c]=e;return`${Number(
-    r)+Number(o)} ${s} ${t} ${n} ${a} ${c}`}var ds=require("node:net");var K=Number.MAX_SAFE_INTEGER,Re=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];released=0;get isEmpty(){return this.entries.
-    length===0}add(e){let{bytes:t,ticket:n}=e,{entries:s}=this;if(n===0&&this.isEmpty){this.client.write(t);return}if(n!==0&&n!==K)for(let r=s.length-1;s[r]?.ticket===
-    K;r--)s[r].ticket=n;s.push(e),this.bytes+=t.length,this.budget.used+=t.length}release(e){let{entries:t}=this;this.released=Math.max(this.released,e);let n=0;for(;n<
-    t.length&&t[n].ticket<=this.released;)n++;if(n===0)return;let s=n===1?t.shift().bytes:Buffer.concat(t.splice(0,n).map(nr));this.bytes-=s.length,this.budget.used-=
+    d))}resultOf(e,t){if(e?.kind==="error"&&e.message.startsWith("ERR unknown command")&&(this.hasWaitAof=!1),!e||!this.hasWaitAof)return U(t,this.access);if(e.kind!==
+    "reply")return e;let[n,s]=E(e.reply)?e.reply:[],r=U(t,this.access);return"kind"in r?r:(this.hasTools=r.replicas.some(({port:o})=>o===0),{...r,fsynced:{locally:n===
+    1,replicas:Number(s)}})}};async function Un(i,e){let t;try{let n=e(),{timeoutMs:s}=n;t=v.open(Ze(i,n));let r=U(await t.send(Y,s),n);if("kind"in r)return r.kind===
+    "silent"?"silent":"down";if(r.role!=="master")return r;let[o,a]=await Promise.all([["ECHO",""],Y].map(d=>t?.send(d,s))),c=o?.kind==="reply"&&a?U(a,n):void 0;return c&&
+    !("kind"in c)?c:"unconfirmed"}catch{return"down"}finally{t?.close()}}async function Yn(i,e,t,n){let s;n.addEventListener("abort",()=>s?.close());try{let r=e();if(s=
+    v.open(C(i,r)),(await s.send($)).kind!=="reply")return 0;let o=await s.send(t),a=o.kind==="reply"?Number([o.reply].flat().at(-1)):0;return a>=r.peers.length?1/0:
+    a}catch{return 0}finally{s?.close()}}function C(i,e){let{user:t,password:n,timeoutMs:s}=e??{};return{host:i,port:0,path:i,user:t,password:n,connectTimeoutMs:s}}
+    function Ze(i,{user:e,password:t,tlsDir:n,timeoutMs:s}){let r={...i,user:e,password:t,connectTimeoutMs:s};if(n===void 0)return r;let o=a=>(0,$n.readFileSync)((0,Hn.join)(
+    n,a));return{...r,tls:{cert:o("tls.crt"),key:o("tls.key"),ca:o("ca.crt")}}}function U(i,{aliases:e}){if(i.kind!=="reply")return i;let t=String(i.reply),[,n,s="",
+    r,o="",a,c]=Ji.exec(t)??[];return r?{role:n==="slave"?"replica":"master",replicationId:r,offset:Number(a),previous:{replicationId:o,offset:Number(c)-1},fileVersion:nr(
+    t),fileSize:tr(t),linkUp:s.includes("master_link_status:up"),replicas:er(s,e)}:{kind:"error",message:"INFO has no replication section"}}function er(i,e){let t=[];
+    for(let n=Wn.exec(i);n;n=Wn.exec(i)){let[,s="",r,o="",a]=n;t.push({host:e?.[s]??s,port:Number(r),state:o,offset:Number(a)})}return t}function tr(i){let[,e,t,n]=Qi.
+    exec(i)??[];return e===void 0?void 0:{bytes:Number(e)+Number(n),includesBase:t!=="0"}}function nr(i){let e=Zi.exec(i);if(!e)return;let[,t,n,s,r,o,a,c]=e;return`${Number(
+    r)+Number(o)} ${s} ${t} ${n} ${a} ${c}`}var ls=require("node:net");var V=Number.MAX_SAFE_INTEGER,Ee=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];released=0;get isEmpty(){return this.entries.
+    length===0}add(e){let{bytes:t,ticket:n}=e,{entries:s}=this;if(n===0&&this.isEmpty){this.client.write(t);return}if(n!==0&&n!==V)for(let r=s.length-1;s[r]?.ticket===
+    V;r--)s[r].ticket=n;s.push(e),this.bytes+=t.length,this.budget.used+=t.length}release(e){let{entries:t}=this;this.released=Math.max(this.released,e);let n=0;for(;n<
+    t.length&&t[n].ticket<=this.released;)n++;if(n===0)return;let s=n===1?t.shift().bytes:Buffer.concat(t.splice(0,n).map(sr));this.bytes-=s.length,this.budget.used-=
     s.length,this.client.write(s)}refuseReads(e){let{entries:t}=this;if(t.some(({ticket:n,reads:s})=>n!==0&&s===0))return!1;this.clear();for(let{bytes:n,ticket:s,reads:r}of t)
-    this.client.write(s===0?n:Ze(e,r));return!0}clear(){this.budget.used-=this.bytes,this.bytes=0,this.entries=[]}},nr=({bytes:i})=>i;function Ze(i,e=1){return Buffer.
+    this.client.write(s===0?n:et(e,r));return!0}clear(){this.budget.used-=this.bytes,this.bytes=0,this.entries=[]}},sr=({bytes:i})=>i;function et(i,e=1){return Buffer.
     from(`-${i}\r
     `.repeat(e))}var Kn={lookup:["get mget getrange strlen exists ttl pttl type getbit hget hmget hgetall hexists hlen hkeys hvals hstrlen","lindex llen lrange scard sismember s\
     mismember smembers xlen xrange xrevrange","zscore zmscore zcard zcount zrank zrevrank zrange zrangebyscore zrevrange zrevrangebyscore"],read:["echo time dbsize \
     keys scan hscan sscan zscan randomkey dump expiretime pexpiretime bitcount bitpos lpos","srandmember sinter sunion sdiff geopos geodist geosearch sort_ro eval_r\
     o evalsha_ro fcall_ro xpending xinfo"],update:["set setex psetex setnx mset msetnx del unlink incr decr incrby decrby append setbit pfadd publish","expire pexpi\
-    re expireat pexpireat persist hset hsetnx hmset hdel hincrby","lpush rpush ltrim lrem sadd srem zadd zrem zincrby xadd xack"],wait:["wait waitaof"],opaque:["sub\
-    scribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe reset debug"],other:[]},sr={control:["ping quit command config acl slowlog latency replicaof \
-    slaveof failover","bgsave bgrewriteaof lastsave"],login:["auth hello select"],stateful:["readonly readwrite asking client"],discovery:["info role"],multi:["mult\
-    i"],exec:["exec"],discard:["discard"],term:[J],feed:["replconf psync sync monitor"]},Yn="__sentinel__:hello",ir=/^(setinfo|getname|id|info|list|kill|pause|unpause|unblock|no-evict|help)$/i,
-    rr={set:i=>{for(let e=3;e<i.count;e++)if(/^get/i.test(i.text(e)))return"other"},publish:i=>i.text(1)===Yn?"control":void 0,subscribe:i=>i.count===2&&i.text(1)===
-    Yn?"feed":void 0,function:i=>/^(kill|stats)$/i.test(i.text(1))?"control":void 0,script:i=>/^debug$/i.test(i.text(1))?"opaque":/^kill$/i.test(i.text(1))?"control":
-    void 0,client:i=>{let e=i.text(1);return/^setname$/i.test(e)?"login":/^(reply|tracking)$/i.test(e)?"opaque":ir.test(e)?"control":void 0}},Vn=()=>({next:[],kind:"\
-    other",byArguments:void 0}),or=i=>i>=65&&i<=90?i+32:i,qn=Vn();function jn(i){let e=qn;for(let t of Buffer.from(i))e=e.next[t]??=Vn();return e}for(let[i,e]of Object.
-    entries({...Kn,...sr}))for(let t of e.flatMap(n=>n.split(" ")))jn(t).kind=i;for(let[i,e]of Object.entries(rr))jn(i).byArguments=e;function V(i){let{bytes:e,bounds:t}=i,
-    n=qn;for(let s=t[0];n&&s<t[1];s++)n=n.next[or(e[s])];return n?n.byArguments?.(i)??n.kind:"other"}function et(i){return i.count>2&&/^(mget|exists)$/i.test(i.text(
-    0))?i.texts().slice(1):[i.text(1)]}function Gn(i){return i in Kn}function Se(i){return i==="lookup"||i==="read"}function q(i){return Se(i)||i==="update"||i==="o\
-    ther"}function zn(i,{master:e,member:t},n){let s=(c,d)=>`${c}${d.length}\r
+    re expireat pexpireat persist hset hsetnx hmset hdel hincrby","lpush rpush ltrim lrem sadd srem zadd zrem zincrby xadd xack"],pop:["lpop rpop lmpop blpop brpop \
+    blmpop spop zpopmin zpopmax zmpop bzpopmin bzpopmax bzmpop"],wait:["wait waitaof"],opaque:["subscribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscrib\
+    e reset debug"],other:[]},ir={control:["ping quit command config acl slowlog latency replicaof slaveof failover","bgsave bgrewriteaof lastsave"],login:["auth he\
+    llo select"],stateful:["readonly readwrite asking client"],discovery:["info role"],multi:["multi"],exec:["exec"],discard:["discard"],term:[J],feed:["replconf ps\
+    ync sync monitor"]},Vn="__sentinel__:hello",rr=/^(setinfo|getname|id|info|list|kill|pause|unpause|unblock|no-evict|help)$/i,or={set:i=>{for(let e=3;e<i.count;e++)
+    if(/^get/i.test(i.text(e)))return"other"},publish:i=>i.text(1)===Vn?"control":void 0,subscribe:i=>i.count===2&&i.text(1)===Vn?"feed":void 0,function:i=>/^(kill|stats)$/i.
+    test(i.text(1))?"control":void 0,script:i=>/^debug$/i.test(i.text(1))?"opaque":/^kill$/i.test(i.text(1))?"control":void 0,client:i=>{let e=i.text(1);return/^setname$/i.
+    test(e)?"login":/^(reply|tracking)$/i.test(e)?"opaque":rr.test(e)?"control":void 0}},jn=()=>({next:[],kind:"other",byArguments:void 0}),ar=i=>i>=65&&i<=90?i+32:
+    i,qn=jn();function Gn(i){let e=qn;for(let t of Buffer.from(i))e=e.next[t]??=jn();return e}for(let[i,e]of Object.entries({...Kn,...ir}))for(let t of e.flatMap(n=>n.
+    split(" ")))Gn(t).kind=i;for(let[i,e]of Object.entries(or))Gn(i).byArguments=e;function K(i){let{bytes:e,bounds:t}=i,n=qn;for(let s=t[0];n&&s<t[1];s++)n=n.next[ar(
+    e[s])];return n?n.byArguments?.(i)??n.kind:"other"}function tt(i){return i.count>2&&/^(mget|exists)$/i.test(i.text(0))?i.texts().slice(1):[i.text(1)]}function zn(i){
+    return i in Kn}function Ae(i){return i==="lookup"||i==="read"}function j(i){return Ae(i)||i==="update"||i==="pop"||i==="other"}function Xn(i,{master:e,member:t},n){let s=(c,d)=>`${c}${d.length}\r
     ${d}\r
     `,[,r,o]=/^([$=])\d+\r\n(.*)\r\n$/s.exec(i)??[];if(r&&o){let c=o.replace(new RegExp(`^((?:master|tcp)_port:)${t}(?=\r)`,"gm"),`$1${e}`).replace(new RegExp(`^(sl\
     ave\\d+:ip=[^,]*,port=)${e}(?=,)`,"gm"),`$1${n}`);return s(r,c)}let a=`\\$\\d+\r
@@ -2729,156 +2732,160 @@ data:
     ${a}${a}:)${t}(?=\r)`),`$1${e}`).replace(new RegExp(`(\\*3\r
     ${a})\\$\\d+\r
     ${e}\r
-    `,"g"),(c,d)=>d+s("$",`${n}`))}var Xn="aUTH";var ar=/^(sentinel|agent)(:|$)/,Ee=class{credentials=[];protocol="2";database="0";isUnique=!1;cached;get isMember(){return ar.test(this.credentials?.[0]??"")}get setup(){
-    let{credentials:e,protocol:t,database:n}=this;if(this.cached||this.isUnique||!e)return this.cached;let s=[...e.length>0?[[Xn,...e]]:[],["HELLO",t,"SETNAME","rel\
-    ay-shared"],...n==="0"?[]:[["SELECT",n]]],r=M(s.map(o=>o.map(a=>Buffer.from(a,"latin1"))));return this.cached={key:r.toString("latin1"),commands:r,count:s.length},
+    `,"g"),(c,d)=>d+s("$",`${n}`))}var Jn="aUTH";var cr=/^(sentinel|agent)(:|$)/,Te=class{credentials=[];protocol="2";database="0";isUnique=!1;cached;get isMember(){return cr.test(this.credentials?.[0]??"")}get setup(){
+    let{credentials:e,protocol:t,database:n}=this;if(this.cached||this.isUnique||!e)return this.cached;let s=[...e.length>0?[[Jn,...e]]:[],["HELLO",t,"SETNAME","rel\
+    ay-shared"],...n==="0"?[]:[["SELECT",n]]],r=w(s.map(o=>o.map(a=>Buffer.from(a,"latin1"))));return this.cached={key:r.toString("latin1"),commands:r,count:s.length},
     this.cached}update([e="",...t],n){let s=e.toLowerCase();this.cached=void 0,n&&s==="hello"&&(this.credentials=void 0),!n&&(s==="auth"?this.credentials=t.length===
     1?["default",...t]:t:s==="select"?this.database=t[0]:s==="hello"&&this.hello(t))}makeUnique(){this.isUnique=!0,this.cached=void 0}hello([e=this.protocol,...t]){
-    for(this.protocol=e;t.length>0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[cr,dr,Jn]=[10,45,48],[tt,Qn,Zn,lr,es]=[1,2,3,4,5],ts=new Uint8Array(256).fill(tt);for(let[i,e]of Object.entries({"$=!":Qn,"*~>":Zn,"%":lr,"|":es}))for(let t of Buffer.
-    from(i))ts[t]=e;var A=class{missing=0;payload=0;shape=0;length=0;isNull=!1;get isAtBoundary(){return this.missing===0&&this.payload===0}next(e,t,n){for(let s=t;s<
+    for(this.protocol=e;t.length>0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[dr,lr,Qn]=[10,45,48],[nt,Zn,es,ur,ts]=[1,2,3,4,5],ns=new Uint8Array(256).fill(nt);for(let[i,e]of Object.entries({"$=!":Zn,"*~>":es,"%":ur,"|":ts}))for(let t of Buffer.
+    from(i))ns[t]=e;var A=class{missing=0;payload=0;shape=0;length=0;isNull=!1;get isAtBoundary(){return this.missing===0&&this.payload===0}next(e,t,n){for(let s=t;s<
     n;){if(this.payload>0){let r=Math.min(this.payload,n-s);this.payload-=r,s+=r}else{if(this.shape===0&&this.startLine(e[s++]),s=this.readLine(e,s,n),s++===n)break;
-    this.endLine()}if(this.isAtBoundary)return s}return-1}startLine(e){this.missing||=1,this.shape=ts[e],this.length=0,this.isNull=!1}readLine(e,t,n){let s=t;for(;s<
-    n&&e[s]!==cr;s++){let r=e[s];r===dr?this.isNull=!0:r>=Jn&&this.shape!==tt&&(this.length=10*this.length+r-Jn)}return s}endLine(){let{shape:e,length:t}=this;this.
-    shape=0,e!==es&&this.missing--,!(e===tt||this.isNull)&&(e===Qn?this.payload=t+2:this.missing+=e===Zn?t:2*t)}};var ns=require("node:fs");var j=Buffer.allocUnsafeSlow(64*1024),G=2048,ur=j.subarray(0,G),pr=1024*1024,hr=1/8,fr=2048,mr=16*1024,Ae=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
-    return Math.min(pr,Math.floor((this.limit-this.used)*hr))}},w=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;let r=s?j:ur;this.socket=t({buffer:()=>this.
-    reserved>0?j.subarray(0,this.reserved):r,callback:(o,a)=>(this.reserve(0),n.data(j,o),o===a.length&&!this.isPaused&&this.reserve(Math.min(e.allowance,j.length)),
+    this.endLine()}if(this.isAtBoundary)return s}return-1}startLine(e){this.missing||=1,this.shape=ns[e],this.length=0,this.isNull=!1}readLine(e,t,n){let s=t;for(;s<
+    n&&e[s]!==dr;s++){let r=e[s];r===lr?this.isNull=!0:r>=Qn&&this.shape!==nt&&(this.length=10*this.length+r-Qn)}return s}endLine(){let{shape:e,length:t}=this;this.
+    shape=0,e!==ts&&this.missing--,!(e===nt||this.isNull)&&(e===Zn?this.payload=t+2:this.missing+=e===es?t:2*t)}};var ss=require("node:fs");var q=Buffer.allocUnsafeSlow(64*1024),G=2048,pr=q.subarray(0,G),hr=1024*1024,fr=1/8,mr=2048,yr=16*1024,_e=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
+    return Math.min(hr,Math.floor((this.limit-this.used)*fr))}},x=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;let r=s?q:pr;this.socket=t({buffer:()=>this.
+    reserved>0?q.subarray(0,this.reserved):r,callback:(o,a)=>(this.reserve(0),n.data(q,o),o===a.length&&!this.isPaused&&this.reserve(Math.min(e.allowance,q.length)),
     !0)}),this.socket.on("data",o=>n.data(o,o.length)).on("error",()=>{}),this.socket.once("close",()=>this.reserve(0)).resume()}budget;handlers;socket;queued=0;isBroken=!1;descriptor;reserved=0;isPaused=!1;get isBlocked(){
-    return this.queued>mr}pause(e){e!==this.isPaused&&(this.isPaused=e,e?this.socket.pause():this.socket.resume())}write(e,t=0,n=e.length){let{socket:s}=this;if(!s.
-    writable||this.isBroken)return;this.descriptor??=Xe(s);let r=t;if(this.descriptor>=0&&this.queued===0)try{r+=(0,ns.writeSync)(this.descriptor,e,t,n-t)}catch(a){
-    this.isBroken=a.code!=="EAGAIN"}if(r===n||this.isBroken)return;let o=Math.max(n-r,fr);this.queued+=o,this.budget.used+=o,s.write(e.subarray(r,n),()=>{this.queued-=
-    o,this.budget.used-=o,this.handlers.drained()})}reset(){this.queued>0&&!this.socket.destroyed&&Mn(this.socket).resetAndDestroy(),this.socket.destroy()}reserve(e){
-    let t=e>G?e:0;this.budget.used+=t-this.reserved,this.reserved=t}};function x(i,e,t){let n=Buffer.allocUnsafe(t-e);return i.copy(n,0,e,t),n}var[yr,nt]=[43,45],gr=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
-    vr=512,br=4096,Rr=256,ss=192;function st(i,e,t){return i[e]===nt&&t-e<vr&&gr.test(i.toString("latin1",e,t))}var Te=class{constructor(e,t){this.deliver=e;this.budget=
-    t}deliver;budget;login=new Ee;isTracking=!0;isInTransaction=!1;hasSucceeded=!1;runs=[];scanner=new A;unedited="";partStart=0;partHasData=!1;partReads=0;partKeys=[];keyedBytes=0;get awaitsReply(){
+    return this.queued>yr}pause(e){e!==this.isPaused&&(this.isPaused=e,e?this.socket.pause():this.socket.resume())}write(e,t=0,n=e.length){let{socket:s}=this;if(!s.
+    writable||this.isBroken)return;this.descriptor??=Je(s);let r=t;if(this.descriptor>=0&&this.queued===0)try{r+=(0,ss.writeSync)(this.descriptor,e,t,n-t)}catch(a){
+    this.isBroken=a.code!=="EAGAIN"}if(r===n||this.isBroken)return;let o=Math.max(n-r,mr);this.queued+=o,this.budget.used+=o,s.write(e.subarray(r,n),()=>{this.queued-=
+    o,this.budget.used-=o,this.handlers.drained()})}reset(){this.queued>0&&!this.socket.destroyed&&Nn(this.socket).resetAndDestroy(),this.socket.destroy()}reserve(e){
+    let t=e>G?e:0;this.budget.used+=t-this.reserved,this.reserved=t}};function k(i,e,t){let n=Buffer.allocUnsafe(t-e);return i.copy(n,0,e,t),n}var[gr,st,vr,br]=[43,45,49,57],Rr=[...Buffer.from("$*~")],Sr=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
+    Er=512,Ar=4096,Tr=256,is=192;function _r(i,e){let t=i[e+1];return Rr.includes(i[e])&&t>=vr&&t<=br}function it(i,e,t){return i[e]===st&&t-e<Er&&Sr.test(i.toString(
+    "latin1",e,t))}var we=class{constructor(e,t){this.deliver=e;this.budget=t}deliver;budget;login=new Te;isTracking=!0;isInTransaction=!1;hasSucceeded=!1;hasElements=!1;runs=[];scanner=new A;unedited="";partStart=0;partHasData=!1;partReads=0;partKeys=[];keyedBytes=0;get awaitsReply(){
     return this.runs.length>0}get isIdle(){return this.isTracking&&!this.awaitsReply&&!this.isInTransaction}get mayQueue(){let e=this.runs.findLast(({kind:t})=>t===
     "multi"||t==="exec"||t==="discard");return e?e.kind==="multi":this.isInTransaction}expect(e,t,n){let{runs:s}=this,r=t?.some(a=>/^auth$/i.test(a))&&!this.isIdle;
-    if((e==="opaque"||e==="feed"||r||s.length>=br)&&(this.isTracking=!1),!this.isTracking)return;let o=s[s.length-1];o&&!o.keys&&q(e)&&q(o.kind)?(o.count++,Se(e)||(o.
-    kind="other")):s.push({kind:e,count:1,args:t,edit:n,keys:void 0})}expectLookup(e){let t=ss+N(e);this.isTracking&&this.runs.length<Rr&&this.keyedBytes+t<=this.budget.
+    if((e==="opaque"||e==="feed"||r||s.length>=Ar)&&(this.isTracking=!1),!this.isTracking)return;let o=s[s.length-1];o&&!o.keys&&j(e)&&j(o.kind)?(o.count++,Ae(e)||(o.
+    kind="other")):s.push({kind:e,count:1,args:t,edit:n,keys:void 0})}expectLookup(e){let t=is+N(e);this.isTracking&&this.runs.length<Tr&&this.keyedBytes+t<=this.budget.
     allowance?(this.charge(t),this.runs.push({kind:"lookup",count:1,args:void 0,edit:void 0,keys:e})):this.expect("lookup")}receive(e,t){let{runs:n,scanner:s}=this,
-    r=0;for(let o=n[0];o&&r<t;o=n[0]){let a=r,c=s.isAtBoundary,d=s.next(e,a,t);r=d<0?t:d,c&&this.observe(o,e[a]===nt),d>=0&&--o.count===0&&(n.shift(),o.keys&&this.charge(
-    -ss-N(o.keys))),o.edit?this.edit(o.edit,e,a,r):c&&d>=0?this.addReply(o,e,a,d):this.addPart(o.keys)}r<t&&(this.isTracking=!1,this.hasSucceeded||=e[r]!==nt,this.addPart(
-    void 0)),this.deliverPart(e,t),this.partStart=0}close(){this.isTracking=!1,this.runs.length=0,this.charge(-this.keyedBytes)}charge(e){this.keyedBytes+=e,this.budget.
-    used+=e}addReply({kind:e,keys:t},n,s,r){this.isWithoutData(e,n,s,r)||this.addData(t),this.partReads+=Se(e)&&!this.isInTransaction?1:-1/0}addPart(e){this.addData(
-    e),this.partReads=-1/0}addData(e){this.partHasData=!0,e?this.partKeys?.push(...e):this.partKeys=void 0}deliverPart(e,t){let{partStart:n,partHasData:s,partReads:r,
-    partKeys:o}=this;t>n&&this.deliver(x(e,n,t),s,Math.max(r,0),o),this.partHasData=!1,this.partReads=0,this.partKeys=[]}edit(e,t,n,s){this.deliverPart(t,n),this.partStart=
-    s,this.unedited+=t.toString("latin1",n,s),this.scanner.isAtBoundary&&(this.deliver(Buffer.from(e(this.unedited),"latin1"),!0,0),this.unedited="")}observe({kind:e,
-    args:t=[]},n){e==="login"&&!this.isInTransaction?this.login.update(t,n):!n&&(e==="login"||e==="stateful")&&this.login.makeUnique(),e==="exec"&&(this.isInTransaction=
-    !1),!n&&(this.hasSucceeded=!0,(e==="multi"||e==="discard")&&(this.isInTransaction=e==="multi"))}isWithoutData(e,t,n,s){return t[n]!==yr?st(t,n,s):e==="control"?
-    t.toString("latin1",n,s)===`+PONG\r
+    r=0;for(let o=n[0];o&&r<t;o=n[0]){let a=r,c=s.isAtBoundary,d=s.next(e,a,t);r=d<0?t:d,c&&this.observe(o,e[a]===st),c&&!o.edit&&(this.hasElements=a+1<r&&_r(e,a)),
+    d>=0&&--o.count===0&&(n.shift(),o.keys&&this.charge(-is-N(o.keys))),o.edit?this.edit(o.edit,e,a,r):c&&d>=0?this.addReply(o,e,a,d):this.addPart(o.keys)}r<t&&(this.
+    isTracking=!1,this.hasSucceeded||=e[r]!==st,this.addPart(void 0)),this.deliverPart(e,t),this.partStart=0}close(){this.isTracking=!1,this.runs.length=0,this.charge(
+    -this.keyedBytes)}charge(e){this.keyedBytes+=e,this.budget.used+=e}addReply({kind:e,keys:t},n,s,r){this.isWithoutData(e,n,s,r)||this.addData(t),this.partReads+=
+    Ae(e)&&!this.isInTransaction?1:-1/0}addPart(e){this.addData(e),this.partReads=-1/0}addData(e){this.partHasData=!0,e?this.partKeys?.push(...e):this.partKeys=void 0}deliverPart(e,t){
+    let{partStart:n,partHasData:s,partReads:r,partKeys:o}=this;t>n&&this.deliver(k(e,n,t),s,Math.max(r,0),o),this.partHasData=!1,this.partReads=0,this.partKeys=[]}edit(e,t,n,s){
+    if(this.deliverPart(t,n),this.partStart=s,this.unedited+=t.toString("latin1",n,s),!this.scanner.isAtBoundary)return;let r=e(this.unedited);this.unedited="",r!==
+    ""&&this.deliver(Buffer.from(r,"latin1"),!0,0)}observe({kind:e,args:t=[]},n){e==="login"&&!this.isInTransaction?this.login.update(t,n):!n&&(e==="login"||e==="st\
+    ateful")&&this.login.makeUnique(),e==="exec"&&(this.isInTransaction=!1),!n&&(this.hasSucceeded=!0,(e==="multi"||e==="discard")&&(this.isInTransaction=e==="multi"))}isWithoutData(e,t,n,s){
+    return t[n]!==gr?it(t,n,s):e==="control"?t.toString("latin1",n,s)===`+PONG\r
     `:e==="multi"||this.isInTransaction&&t.toString("latin1",n,s)===`+QUEUED\r
-    `}};var[is,Sr,rs,it,Er,Ar]=[42,36,13,10,32,48],Tr=9,_r=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,k=-1,I=-2,_e=class{bytes=Buffer.alloc(0);count=0;isInline=!1;minSize=0;bounds=[];header=0;scan(e,t){
-    if(this.bytes=e,this.count=0,this.minSize=e.length-t+1,this.isInline=e[t]!==is,this.isInline)return this.scanInline(t);let n=this.scanHeader(t,is),s=this.header;
-    if(n>=0&&s===0)return I;for(;n>=0&&this.count<s&&(n=this.scanHeader(n,Sr),!(n<0));){let r=n+this.header;if(r+2>e.length)return this.minSize=r+2-t,k;if(e[r]!==rs||
-    e[r+1]!==it)return I;this.add(n,r),n=r+2}return n}text(e){return e<this.count?this.bytes.toString("latin1",this.bounds[2*e],this.bounds[2*e+1]):""}texts(){return Array.
+    `}};var[rs,wr,os,rt,xr,kr]=[42,36,13,10,32,48],Or=9,Mr=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,O=-1,I=-2,xe=class{bytes=Buffer.alloc(0);count=0;isInline=!1;minSize=0;bounds=[];header=0;scan(e,t){
+    if(this.bytes=e,this.count=0,this.minSize=e.length-t+1,this.isInline=e[t]!==rs,this.isInline)return this.scanInline(t);let n=this.scanHeader(t,rs),s=this.header;
+    if(n>=0&&s===0)return I;for(;n>=0&&this.count<s&&(n=this.scanHeader(n,wr),!(n<0));){let r=n+this.header;if(r+2>e.length)return this.minSize=r+2-t,O;if(e[r]!==os||
+    e[r+1]!==rt)return I;this.add(n,r),n=r+2}return n}text(e){return e<this.count?this.bytes.toString("latin1",this.bounds[2*e],this.bounds[2*e+1]):""}texts(){return Array.
     from({length:this.count},(e,t)=>this.text(t))}add(e,t){this.bounds[2*this.count]=e,this.bounds[2*this.count+++1]=t}scanHeader(e,t){let{bytes:n}=this;if(e===n.length)
-    return k;if(n[e]!==t)return I;let s=e+1,r=0;for(;s<n.length&&n[s]!==rs;s++){let o=n[s]-Ar,a=r===0&&s>e+1;if(o<0||o>9||a||s-e>Tr)return I;r=10*r+o}return this.header=
-    r,s+2>n.length?k:s>e+1&&n[s+1]===it?s+2:I}scanInline(e){let{bytes:t}=this,n=t.indexOf(it,e);if(n<0)return k;if(!_r.test(t.toString("latin1",e,n+1)))return I;for(let s=e,
-    r=e;r<=n;r++)t[r]>Er||(r>s&&this.add(s,r),s=r+1);return n+1}};var os=require("node:net");var ot=1024,wr=64*1024,xr=15*1024,kr=32,Or=8,Mr=45,we=class{constructor(e,t,n=64){this.path=e;this.budget=t;this.minDemand=n}path;budget;minDemand;commands=0;groups={
+    return O;if(n[e]!==t)return I;let s=e+1,r=0;for(;s<n.length&&n[s]!==os;s++){let o=n[s]-kr,a=r===0&&s>e+1;if(o<0||o>9||a||s-e>Or)return I;r=10*r+o}return this.header=
+    r,s+2>n.length?O:s>e+1&&n[s+1]===rt?s+2:I}scanInline(e){let{bytes:t}=this,n=t.indexOf(rt,e);if(n<0)return O;if(!Mr.test(t.toString("latin1",e,n+1)))return I;for(let s=e,
+    r=e;r<=n;r++)t[r]>xr||(r>s&&this.add(s,r),s=r+1);return n+1}};var as=require("node:net");var at=1024,Nr=64*1024,Lr=15*1024,Cr=32,Ir=8,Br=45,ke=class{constructor(e,t,n=64){this.path=e;this.budget=t;this.minDemand=n}path;budget;minDemand;commands=0;groups={
     lookup:new Map,update:new Map};count=0;send(e,t,n,s){let r=this.groups[n].get(t.key);r||(r={connections:[],demand:0,lastSharer:void 0,isDenied:!1},this.groups[n].
     set(t.key,r));for(let o of r.connections)if(o.send(e,s))return this.commands++,"sent";return r.isDenied?"denied":(r.lastSharer!==e&&++r.demand>=this.minDemand&&
     this.open(r,t),r.lastSharer=e,"busy")}tick(){for(let e of Object.values(this.groups))for(let[t,n]of e){for(let s of n.connections)s.closeIfIdle();n.demand=0,n.connections.
-    length===0&&e.delete(t)}}open(e,t){let{connections:n}=e;if(e.demand=0,this.count>=kr||n.length>=Or||n.some(({isReady:r})=>!r))return;let s=new rt(this.path,this.
-    budget,t,r=>{this.count--,e.connections=e.connections.filter(o=>o!==s),e.isDenied||=r,e.demand=-1/0});this.count++,n.push(s)}},rt=class{constructor(e,t,n,s){this.
-    budget=t;this.setupReplies=n.count;let r={data:(o,a)=>this.receive(o,a),drained:()=>{}};this.wire=new w(t,o=>(0,os.connect)({path:e,onread:o}),r,!0),this.wire.socket.
+    length===0&&e.delete(t)}}open(e,t){let{connections:n}=e;if(e.demand=0,this.count>=Cr||n.length>=Ir||n.some(({isReady:r})=>!r))return;let s=new ot(this.path,this.
+    budget,t,r=>{this.count--,e.connections=e.connections.filter(o=>o!==s),e.isDenied||=r,e.demand=-1/0});this.count++,n.push(s)}},ot=class{constructor(e,t,n,s){this.
+    budget=t;this.setupReplies=n.count;let r={data:(o,a)=>this.receive(o,a),drained:()=>{}};this.wire=new x(t,o=>(0,as.connect)({path:e,onread:o}),r,!0),this.wire.socket.
     once("connect",()=>this.wire.write(n.commands)),this.wire.socket.once("close",()=>{s(this.isDenied);for(let o of this.sharers.splice(0))o.sharedReply(void 0)})}budget;wire;scanner=new A;setupReplies;isDenied=!1;wasUsed=!0;unsent=[];sharers=[];sizes=[];unansweredBytes=0;parts=[];replyBytes=0;get isReady(){
-    return this.setupReplies===0&&this.wire.socket.writable}send(e,t){return!this.isReady||this.unansweredBytes+t.length>xr?!1:(this.wasUsed=!0,this.sharers.push(e),
+    return this.setupReplies===0&&this.wire.socket.writable}send(e,t){return!this.isReady||this.unansweredBytes+t.length>Lr?!1:(this.wasUsed=!0,this.sharers.push(e),
     this.sizes.push(t.length),this.unansweredBytes+=t.length,this.unsent.push(t)===1&&setImmediate(this.flush),!0)}closeIfIdle(){!this.wasUsed&&this.sharers.length===
     0&&this.wire.socket.destroy(),this.wasUsed=!1}flush=()=>{this.wire.write(Buffer.concat(this.unsent)),this.unsent=[]};receive(e,t){let{scanner:n,sharers:s}=this;
-    for(let r=0;r<t&&!this.wire.socket.destroyed;){let o=r,a=n.isAtBoundary,c=n.next(e,o,t);r=c<0?t:c,this.setupReplies>0?a&&e[o]===Mr?this.failSetup(e.toString("la\
+    for(let r=0;r<t&&!this.wire.socket.destroyed;){let o=r,a=n.isAtBoundary,c=n.next(e,o,t);r=c<0?t:c,this.setupReplies>0?a&&e[o]===Br?this.failSetup(e.toString("la\
     tin1",o,r)):c>=0&&this.setupReplies--:s.length===0?this.wire.socket.destroy():(this.collect(e,o,r),c>=0&&this.finishReply())}}failSetup(e){this.isDenied=/^-(WRONGPASS|NOAUTH|NOPERM) /.
-    test(e),this.wire.socket.destroy()}collect(e,t,n){this.replyBytes+=n-t;let s=Math.max(ot*2,Math.min(wr,this.budget.allowance));this.replyBytes>s&&(this.parts=void 0),
-    this.parts?.push(x(e,t,n))}finishReply(){let{parts:e}=this,t=e?.length===1?e.pop():e&&Buffer.concat(e.splice(0));this.parts??=[],this.replyBytes=0,this.unansweredBytes-=
-    this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Nr=16,Cr=1e3,Lr=4096,Ir=128,f=new _e,xe=class{constructor(e,t){this.session=e;this.services=t;this.replies=new Te(e.deliver,t.budget)}session;services;replies;sharedRequest;sharedKeys;ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;get isWaiting(){
+    test(e),this.wire.socket.destroy()}collect(e,t,n){this.replyBytes+=n-t;let s=Math.max(at*2,Math.min(Nr,this.budget.allowance));this.replyBytes>s&&(this.parts=void 0),
+    this.parts?.push(k(e,t,n))}finishReply(){let{parts:e}=this,t=e?.length===1?e.pop():e&&Buffer.concat(e.splice(0));this.parts??=[],this.replyBytes=0,this.unansweredBytes-=
+    this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Pr=16,Fr=1e3,Dr=4096,Wr=128,$r=w([["ROLE"]]),Hr=/^\*3\r\n\$6\r\nmaster\r\n:(\d+)\r\n/,f=new xe,Oe=class{constructor(e,t){this.session=e;this.services=t;this.
+    replies=new we(e.deliver,t.budget)}session;services;replies;sharedRequest;sharedKeys;ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;endsWithPop=!1;isRoleDenied=!1;get isWaiting(){
     return this.sharedRequest!==void 0||this.counting instanceof AbortController}cancel(){this.counting instanceof AbortController&&this.counting.abort()}tick(){this.
-    ownCommands||=1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Nr),0;let r=typeof this.counting=="\
+    ownCommands||=1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Pr),0;let r=typeof this.counting=="\
     number"?this.sendCountedWait(e,this.counting):this.replyWithTerms(e),o=r;for(;o<e.length;)if(n.isAdmitted&&!s.isTracking)o=e.length;else if(this.largeRequest)o=
     this.skipLargeRequest(this.largeRequest,e,o);else{let a=f.scan(e,o),c=this.forwardableKind(a,t);if(!c)break;if(o===0&&a===e.length&&this.share(c,e))return a;this.
-    expect(c),a>=0?o=a:this.largeRequest=new A}return o>r&&n.send(e,r,o),o}sharedReply(e){let{session:t,sharedKeys:n}=this,s=this.sharedRequest;this.sharedRequest=void 0,
-    (!e||e.length>Lr)&&(this.ownCommands=Cr),e?t.deliver(e,!st(e,0,e.length),n?1:0,n):n?(this.replies.expectLookup(n),t.send(s,0,s.length)):t.abort(),t.resume()}replyWithTerms(e){
-    let{session:t,replies:n}=this;if(t.isAdmitted||t.isBlocked||!n.isIdle||!n.hasSucceeded)return 0;let s=0;for(let r=f.scan(e,0);r>=0&&r<=Ir&&V(f)==="term";r=f.scan(
-    e,s))s=r,t.deliver(Buffer.from(`+${this.services.term()??""}\r
-    `),!1,0);return s}forwardableKind(e,t){if(e===k&&f.minSize<=t)return;let n=e>=0?V(f):Pr(e);if(this.session.isAdmitted)return n==="wait"&&this.startsCounting()?void 0:
-    n;if(!Gn(n))return n;this.session.requestAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:(this.largeRequest=void 0,s)}share(e,t){
-    let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||f.isInline||t.length>ot)return!1;let{setup:s}=n.login,r=s&&this.
-    services.shared.send(this,s,e,t);return r==="denied"&&n.login.makeUnique(),r!=="sent"?!1:(this.sharedRequest=t,this.sharedKeys=e==="lookup"?et(f):void 0,e==="up\
+    expect(c),a>=0?o=a:this.largeRequest=new A}return o>r&&this.sendOwn(e,r,o),o}sharedReply(e){let{session:t,sharedKeys:n}=this,s=this.sharedRequest;this.sharedRequest=
+    void 0,(!e||e.length>Dr)&&(this.ownCommands=Fr),e?t.deliver(e,!it(e,0,e.length),n?1:0,n):n?(this.replies.expectLookup(n),t.send(s,0,s.length)):t.abort(),t.resume()}sendOwn(e,t,n){
+    let{session:s,replies:r}=this,o=this.endsWithPop&&!this.isRoleDenied&&!r.mayQueue;if(this.endsWithPop=!1,o&&r.expect("discovery",void 0,this.takeOffset),o&&r.isTracking){
+    let a=Buffer.concat([e.subarray(t,n),$r]);s.send(a,0,a.length)}else s.send(e,t,n)}takeOffset=e=>{let t=Hr.exec(e)?.[1];return t!==void 0&&this.replies.hasElements&&
+    this.session.noteWrite(Number(t)),this.isRoleDenied||=e.startsWith("-NOPERM"),""};replyWithTerms(e){let{session:t,replies:n}=this;if(t.isAdmitted||t.isBlocked||
+    !n.isIdle||!n.hasSucceeded)return 0;let s=0;for(let r=f.scan(e,0);r>=0&&r<=Wr&&K(f)==="term";r=f.scan(e,s))s=r,t.deliver(Buffer.from(`+${this.services.term()??""}\
+    \r
+    `),!1,0);return s}forwardableKind(e,t){if(e===O&&f.minSize<=t)return;let n=e>=0?K(f):Ur(e);if(this.session.isAdmitted)return n==="wait"&&this.startsCounting()?void 0:
+    n;if(!zn(n))return n;this.session.requestAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:(this.largeRequest=void 0,s)}share(e,t){
+    let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||f.isInline||t.length>at)return!1;let{setup:s}=n.login,r=s&&this.
+    services.shared.send(this,s,e,t);return r==="denied"&&n.login.makeUnique(),r!=="sent"?!1:(this.sharedRequest=t,this.sharedKeys=e==="lookup"?tt(f):void 0,e==="up\
     date"&&(this.replicasOfUpdates=0),!0)}startsCounting(){if(this.replies.login.makeUnique(),/^waitaof$/i.test(f.text(0))&&f.text(1)!=="0"&&this.services.needsServerFsync(),
     this.replicasOfUpdates===1/0||this.replies.mayQueue)return!1;let e=performance.now();return this.counting=new AbortController,this.services.countReplicas(f.texts(),
     this.counting.signal).then(t=>{this.replicasOfUpdates=t,this.counting=performance.now()-e,this.session.resume()}),!0}sendCountedWait(e,t){let n=f.scan(e,0),s=f.
-    texts(),r=s.pop(),o=/^[1-9]\d{0,9}$/.test(r)?`${Math.max(1,Math.round(Number(r)-t))}`:r,a=M([[...s,o].map(c=>Buffer.from(c,"latin1"))]);return this.counting=void 0,
-    this.expect("wait"),this.session.send(a,0,a.length),n}expect(e){let{replies:t}=this;this.ownCommands>0&&this.ownCommands--,e==="feed"&&t.isIdle&&this.session.leave(),
-    e==="lookup"?t.expectLookup(et(f)):t.expect(e,e==="login"?f.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.services;if(e==="discovery")return s=>zn(
-    s,t,this.replies.login.isMember?t.master:t.read);if(e!=="wait")return;let n=this.replicasOfUpdates;return s=>s.replace(/(?<=:)\d+(?=\r\n$)/,r=>`${Math.min(Number(
-    r),n)}`)}};function Pr(i){return i===k&&f.count>0&&q(V(f))?"other":"opaque"}function as(i){for(let e=0;e<i.length;)if(e=f.scan(i,e),e<0||V(f)!=="lookup")return!0;
-    return!1}function cs(i){let e=0;for(let t=0;t>=0&&t<i.length;)t=f.scan(i,t),t>=0&&e++;return Math.max(e,1)}var Ne=500,Br=5e3/Ne,Fr=1e4/Ne,Dr=64*1024,$r=10,Oe=Buffer.alloc(0),Me=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new w(n.budget,e,{data:(s,r)=>this.
-    receive(s,r),drained:()=>this.settle()}),this.outbox=new Re(this.client,n.budget),this.router=new xe(this,n),this.server=this.dial(),this.client.socket.once("en\
-    d",()=>this.endRequests()).once("close",()=>this.endRequests())}port;services;admission="none";client;server;outbox;router;unread=Oe;refusal;isSubmitted=!1;isSuspended=!1;requestsEnded=!1;repliesEnded=!1;isClosed=!1;ticks=0;lingeredTicks=0;get isAdmitted(){
+    texts(),r=s.pop(),o=/^[1-9]\d{0,9}$/.test(r)?`${Math.max(1,Math.round(Number(r)-t))}`:r,a=w([[...s,o].map(c=>Buffer.from(c,"latin1"))]);return this.counting=void 0,
+    this.expect("wait"),this.session.send(a,0,a.length),n}expect(e){let{replies:t}=this;this.ownCommands>0&&this.ownCommands--,this.endsWithPop=e==="pop",e==="feed"&&
+    t.isIdle&&this.session.leave(),e==="lookup"?t.expectLookup(tt(f)):t.expect(e,e==="login"?f.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.services;
+    if(e==="discovery")return s=>Xn(s,t,this.replies.login.isMember?t.master:t.read);if(e!=="wait")return;let n=this.replicasOfUpdates;return s=>s.replace(/(?<=:)\d+(?=\r\n$)/,
+    r=>`${Math.min(Number(r),n)}`)}};function Ur(i){return i===O&&f.count>0&&j(K(f))?"other":"opaque"}function cs(i){for(let e=0;e<i.length;)if(e=f.scan(i,e),e<0||K(
+    f)!=="lookup")return!0;return!1}function ds(i){let e=0;for(let t=0;t>=0&&t<i.length;)t=f.scan(i,t),t>=0&&e++;return Math.max(e,1)}var Ce=500,Yr=5e3/Ce,Vr=1e4/Ce,Kr=64*1024,jr=10,Ne=Buffer.alloc(0),Le=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new x(n.budget,e,{data:(s,r)=>this.
+    receive(s,r),drained:()=>this.settle()}),this.outbox=new Ee(this.client,n.budget),this.router=new Oe(this,n),this.server=this.dial(),this.client.socket.once("en\
+    d",()=>this.endRequests()).once("close",()=>this.endRequests())}port;services;admission="none";client;server;outbox;router;unread=Ne;refusal;isSubmitted=!1;isSuspended=!1;requestsEnded=!1;repliesEnded=!1;isClosed=!1;ticks=0;lingeredTicks=0;get isAdmitted(){
     return this.admission==="granted"}get isBlocked(){return this.client.isBlocked}get hasLoggedIn(){return this.router.replies.hasSucceeded}requestAdmission(){this.
     admission==="none"&&(this.admission="requested",this.services.relay.accept({port:this.port,admit:()=>this.isClosed?void 0:this,refuse:e=>e?this.refuse(e):void this.
     close()}))}start(){this.admission="granted",this.resume()}leave(){this.outbox.isEmpty&&(this.admission="none",this.services.relay.ended(this))}suspend(e){this.isSuspended=
     e,this.resume()}refuse(e){this.refusal=e,this.settle()}refuseReads(e){let t=this.outbox.refuseReads(e);return this.settle(),t}abort(){this.server.socket.destroy(),
-    this.repliesEnded=!0}close(){return this.isClosed?!1:(this.isClosed=!0,this.router.cancel(),this.router.replies.close(),this.outbox.clear(),this.setUnread(Oe),this.
+    this.repliesEnded=!0}close(){return this.isClosed?!1:(this.isClosed=!0,this.router.cancel(),this.router.replies.close(),this.outbox.clear(),this.setUnread(Ne),this.
     server.socket.destroy(),this.services.relay.ended(this),this.client.pause(!1),this.client.socket.end(),this.settle(),!0)}tick(){let{client:e,server:t}=this;this.
-    router.tick(),++this.ticks===Fr&&!this.hasLoggedIn&&!this.isClosed&&this.services.loginOverdue(this),e.queued>0&&!t.socket.connecting&&t.write(Oe);let n=this.isClosed||
-    e.queued>0&&(t.isBroken||this.repliesEnded);this.lingeredTicks=n?this.lingeredTicks+1:0,!(this.lingeredTicks<Br)&&(e.queued>0&&this.services.stoppedReading(),this.
+    router.tick(),++this.ticks===Vr&&!this.hasLoggedIn&&!this.isClosed&&this.services.loginOverdue(this),e.queued>0&&!t.socket.connecting&&t.write(Ne);let n=this.isClosed||
+    e.queued>0&&(t.isBroken||this.repliesEnded);this.lingeredTicks=n?this.lingeredTicks+1:0,!(this.lingeredTicks<Yr)&&(e.queued>0&&this.services.stoppedReading(),this.
     close(),e.reset())}send(e,t,n){this.server.write(e,t,n)}deliver=(e,t,n,s)=>{if(this.isClosed)return;let{relay:r}=this.services,o={bytes:e,ticket:0,reads:n};if(t&&
-    this.isAdmitted){let a=s&&r.check(this,s,c=>this.decide(o,c));o.ticket=a?K:r.hold(this,this.release)}this.outbox.add(o)};resume(){this.unread.length>0&&!this.isSubmitted&&
-    (this.isSubmitted=!0,this.isAdmitted?this.services.relay.submit(this.forward,this.mayWrite):this.forward()),this.settle()}dial(){let{budget:e,path:t}=this.services,
-    n=new w(e,o=>(0,ds.connect)({path:t,allowHalfOpen:!0,onread:o}),{data:(o,a)=>{this.router.replies.receive(o,a),this.settle()},drained:()=>this.resume()}),s=()=>{
-    this.repliesEnded=!0,this.settle()},r=()=>{this.isClosed||(this.server=this.dial())};return n.socket.once("connect",()=>this.resume()).once("end",s),n.socket.once(
-    "error",({code:o})=>o==="EAGAIN"?setTimeout(r,$r):s()),n}receive(e,t){if(this.isClosed)return;let{unread:n}=this;this.setUnread(n.length>0?Buffer.concat([n,e.subarray(
-    0,t)]):x(e,0,t)),this.resume()}setUnread(e){this.services.budget.used+=e.length-this.unread.length,this.unread=e}endRequests(){this.requestsEnded=!0,this.router.
-    cancel(),this.resume()}get canForward(){let{server:e}=this;return!e.socket.pending&&!e.isBlocked&&!this.repliesEnded&&!this.isSuspended&&this.admission!=="reque\
-    sted"&&this.refusal===void 0}get maxUnread(){return Math.max(G,Math.min(Dr,this.services.budget.allowance))}forward=()=>{if(this.isSubmitted=!1,this.canForward&&
-    this.unread.length>0){let{unread:e}=this,t=this.router.route(e,this.maxUnread);this.requestsEnded&&this.router.cancel(),t>0&&!this.isClosed&&this.setUnread(t===
-    e.length?Oe:x(e,t,e.length))}this.settle()};mayWrite=()=>as(this.unread);decide(e,t){this.isClosed||(t?(e.ticket=0,this.release(0)):e.ticket===K&&(e.ticket=this.
-    services.relay.hold(this,this.release)))}release=e=>{this.outbox.release(e),this.settle()};settle(){let{client:e,server:t,outbox:n,router:s,unread:r}=this;if(e.
-    isBroken&&e.socket.destroy(),this.isClosed){e.socket.destroyed&&this.services.ended(this);return}let o=this.isSubmitted||s.isWaiting||!this.canForward;e.pause(o&&
-    r.length>0&&r.length>=this.maxUnread);let a=n.bytes+e.queued;t.pause(e.isBlocked||a>0&&a+G>this.services.budget.allowance),this.refusal!==void 0&&!s.replies.awaitsReply?
-    (n.add({bytes:Ze(this.refusal,cs(r)),ticket:0,reads:0}),this.close()):this.repliesEnded?n.isEmpty&&!s.isWaiting&&this.close():this.requestsEnded&&(!o||r.length===
-    0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};var Hr=1e3,Ur=3e3,Wr=4,Ce=class{constructor(e){this.endpoint=e}endpoint;connection;reconnectAt=-1/0;ask(e){let t=this.connect()?.send([J]);Promise.resolve(t).then(
+    this.isAdmitted){let a=s&&r.check(this,s,c=>this.decide(o,c));o.ticket=a?V:r.hold(this,this.release)}this.outbox.add(o)};noteWrite(e){this.services.relay.noteWrite(
+    this,e)}resume(){this.unread.length>0&&!this.isSubmitted&&(this.isSubmitted=!0,this.isAdmitted?this.services.relay.submit(this.forward,this.mayWrite):this.forward()),
+    this.settle()}dial(){let{budget:e,path:t}=this.services,n=new x(e,o=>(0,ls.connect)({path:t,allowHalfOpen:!0,onread:o}),{data:(o,a)=>{this.router.replies.receive(
+    o,a),this.settle()},drained:()=>this.resume()}),s=()=>{this.repliesEnded=!0,this.settle()},r=()=>{this.isClosed||(this.server=this.dial())};return n.socket.once(
+    "connect",()=>this.resume()).once("end",s),n.socket.once("error",({code:o})=>o==="EAGAIN"?setTimeout(r,jr):s()),n}receive(e,t){if(this.isClosed)return;let{unread:n}=this;
+    this.setUnread(n.length>0?Buffer.concat([n,e.subarray(0,t)]):k(e,0,t)),this.resume()}setUnread(e){this.services.budget.used+=e.length-this.unread.length,this.unread=
+    e}endRequests(){this.requestsEnded=!0,this.router.cancel(),this.resume()}get canForward(){let{server:e}=this;return!e.socket.pending&&!e.isBlocked&&!this.repliesEnded&&
+    !this.isSuspended&&this.admission!=="requested"&&this.refusal===void 0}get maxUnread(){return Math.max(G,Math.min(Kr,this.services.budget.allowance))}forward=()=>{
+    if(this.isSubmitted=!1,this.canForward&&this.unread.length>0){let{unread:e}=this,t=this.router.route(e,this.maxUnread);this.requestsEnded&&this.router.cancel(),
+    t>0&&!this.isClosed&&this.setUnread(t===e.length?Ne:k(e,t,e.length))}this.settle()};mayWrite=()=>cs(this.unread);decide(e,t){this.isClosed||(t?(e.ticket=0,this.
+    release(0)):e.ticket===V&&(e.ticket=this.services.relay.hold(this,this.release)))}release=e=>{this.outbox.release(e),this.settle()};settle(){let{client:e,server:t,
+    outbox:n,router:s,unread:r}=this;if(e.isBroken&&e.socket.destroy(),this.isClosed){e.socket.destroyed&&this.services.ended(this);return}let o=this.isSubmitted||s.
+    isWaiting||!this.canForward;e.pause(o&&r.length>0&&r.length>=this.maxUnread);let a=n.bytes+e.queued;t.pause(e.isBlocked||a>0&&a+G>this.services.budget.allowance),
+    this.refusal!==void 0&&!s.replies.awaitsReply?(n.add({bytes:et(this.refusal,ds(r)),ticket:0,reads:0}),this.close()):this.repliesEnded?n.isEmpty&&!s.isWaiting&&this.
+    close():this.requestsEnded&&(!o||r.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};var qr=1e3,Gr=3e3,zr=4,Ie=class{constructor(e){this.endpoint=e}endpoint;connection;reconnectAt=-1/0;ask(e){let t=this.connect()?.send([J]);Promise.resolve(t).then(
     n=>e(n?.kind==="reply"?String(n.reply):void 0))}close(){this.connection?.close()}connect(){if(this.connection&&this.connection.state!=="closed")return this.connection;
-    if(!(performance.now()<this.reconnectAt)){this.reconnectAt=performance.now()+Hr;try{return this.connection=v.open(this.endpoint(),{maxPending:Wr,idleTimeoutMs:Ur}),
-    this.connection}catch{return}}}};var Yr=6e4;async function us(i,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:r}=i;await Nn(i.host??"127.0.0.1");let o=new ve(e),a=()=>JSON.parse((0,at.readFileSync)(
-    s,"utf8")),c=()=>{try{return(0,at.readFileSync)(i.termFile,"utf8")}catch{return}},d=new ls.EventEmitter,l=new ge(i.aofDir,()=>d.emit("change")),p=new he(u=>L(t,
-    u),i.engine==="valkey"),h=new pe({now:()=>performance.now(),after:(u,g)=>setTimeout(g,u).unref(),defer:setImmediate,access:a,connect:()=>new be(t,a(),p),askPeer:(u,g)=>{
-    Un({host:u,port:n.read},a).then(g)},file:l,requestAcks:u=>p.request(u),term:c,watchKeys:(u,g)=>new me(L(t,u),g),connectWitness:u=>new Ce(()=>Qe({host:u,port:n.read},
-    a())),maxStaleMs:i.maxStaleMs??0,report:o}),m=new Set,R=new Ae(i.bufferBytes),F=new we(t,R,i.sharingDemand),D,ys={relay:h,budget:R,path:t,ports:n,shared:F,countReplicas:(u,g)=>Wn(
-    t,a,u,g),needsServerFsync:()=>l.pause(Yr),term:c,loginOverdue:async u=>{D??=mn(L(t),["PING"]).then(g=>g.kind==="denied"&&g.message.startsWith("NOAUTH")),!(!await D||
+    if(!(performance.now()<this.reconnectAt)){this.reconnectAt=performance.now()+qr;try{return this.connection=v.open(this.endpoint(),{maxPending:zr,idleTimeoutMs:Gr}),
+    this.connection}catch{return}}}};var Xr=6e4;async function ps(i,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:r}=i;await Ln(i.host??"127.0.0.1");let o=new Re(e),a=()=>JSON.parse((0,ct.readFileSync)(
+    s,"utf8")),c=()=>{try{return(0,ct.readFileSync)(i.termFile,"utf8")}catch{return}},d=new us.EventEmitter,l=new be(i.aofDir,()=>d.emit("change")),p=new me(u=>C(t,
+    u),i.engine==="valkey"),h=new fe({now:()=>performance.now(),after:(u,g)=>setTimeout(g,u).unref(),defer:setImmediate,access:a,connect:()=>new Se(t,a(),p),askPeer:(u,g)=>{
+    Un({host:u,port:n.read},a).then(g)},file:l,requestAcks:u=>p.request(u),term:c,watchKeys:(u,g)=>new ge(C(t,u),g),connectWitness:u=>new Ie(()=>Ze({host:u,port:n.read},
+    a())),maxStaleMs:i.maxStaleMs??0,report:o}),m=new Set,R=new _e(i.bufferBytes),F=new ke(t,R,i.sharingDemand),D,gs={relay:h,budget:R,path:t,ports:n,shared:F,countReplicas:(u,g)=>Yn(
+    t,a,u,g),needsServerFsync:()=>l.pause(Xr),term:c,loginOverdue:async u=>{D??=yn(C(t),["PING"]).then(g=>g.kind==="denied"&&g.message.startsWith("NOAUTH")),!(!await D||
     u.hasLoggedIn)&&(u.refuse("NOAUTH Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-rea\
-    ding",1,"the server dropped a client that does not read its replies"),ended:u=>m.delete(u)},gs=(u,g)=>{h.prepare();let ut=new Me(u,g,ys);if(m.add(ut),m.size<=r)
-    return;ut.refuse("ERR max number of clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${r} clients. Raise resources.gateway.memor\
-    y`)},vs=await Promise.all(["master","read"].map(u=>Pn(n[u],i,g=>gs(g,u)))),bs=setInterval(()=>{D=void 0,F.tick();for(let u of m)u.tick()},Ne).unref();return{drain:()=>new Promise(
+    ding",1,"the server dropped a client that does not read its replies"),ended:u=>m.delete(u)},vs=(u,g)=>{h.prepare();let pt=new Le(u,g,gs);if(m.add(pt),m.size<=r)
+    return;pt.refuse("ERR max number of clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${r} clients. Raise resources.gateway.memor\
+    y`)},bs=await Promise.all(["master","read"].map(u=>Pn(n[u],i,g=>vs(g,u)))),Rs=setInterval(()=>{D=void 0,F.tick();for(let u of m)u.tick()},Ce).unref();return{drain:()=>new Promise(
     u=>h.drain(u)),refused:()=>o.refused,fsyncs:()=>l.replacesServerFsync,fsyncEvents:d,metrics:()=>[S("relay_connections","Open client connections.",m.size),S("rel\
     ay_held_bytes","Bytes of buffered requests and replies.",R.used),S("relay_unconfirmed_seconds","Time since the oldest unconfirmed reply arrived.",h.waitedMs/1e3),
     S("relay_fsyncs","Whether the relay fsyncs the master's file instead of the server.",Number(l.replacesServerFsync)),T("relay_shared_commands_total","Commands th\
-    at were sent on a server connection that several clients share.",F.commands),...o.metrics],close:()=>{clearInterval(bs);for(let u of vs)u.close();h.close(),p.close();
-    for(let u of m)u.close()}}}var hs=require("node:net");var Kr={downAfter:P("DOWN_AFTER_MS",1,100),failoverTimeout:P("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Vr("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:P("WHE\
-    N_EMPTY_AFTER",1e3),whenAbandonedAfter:P("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:i=>i,read:i=>i.number("MIN_REPLICAS",0,99)},maxLag:P(
-    "MAX_LAG",1e3),flowControl:B("FLOW_CONTROL"),strict:B("STRICT"),holdsReplies:B("HOLDS_REPLIES"),syncsWrites:B("SYNCS_WRITES"),detectNodeLoss:B("DETECT_NODE_LOSS"),
-    switchOverOnSlowDisk:B("SWITCH_OVER_ON_SLOW_DISK"),grace:P("GRACE",1e3,1)};function P(i,e,t=0){return{variable:i,write:n=>n/e,read:n=>n.number(i,t,864e5/e)*e}}function B(i){
-    return{variable:i,write:e=>e?"yes":"no",read:e=>e.oneOf(i,["yes","no"])==="yes"}}function Vr(i,e){return{variable:i,write:t=>t,read:t=>t.oneOf(i,e)}}var $c=Object.
-    keys(Kr);var dt=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function fs(i,e){let t=new lt(i),n=e(t);if(t.problems.
-    length>0)throw new dt(t.problems);return n}var lt=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="\
+    at were sent on a server connection that several clients share.",F.commands),...o.metrics],close:()=>{clearInterval(Rs);for(let u of bs)u.close();h.close(),p.close();
+    for(let u of m)u.close()}}}var fs=require("node:net");var Jr={downAfter:B("DOWN_AFTER_MS",1,100),failoverTimeout:B("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Qr("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:B("WHE\
+    N_EMPTY_AFTER",1e3),whenAbandonedAfter:B("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:i=>i,read:i=>i.number("MIN_REPLICAS",0,99)},maxLag:B(
+    "MAX_LAG",1e3),flowControl:P("FLOW_CONTROL"),strict:P("STRICT"),holdsReplies:P("HOLDS_REPLIES"),syncsWrites:P("SYNCS_WRITES"),detectNodeLoss:P("DETECT_NODE_LOSS"),
+    switchOverOnSlowDisk:P("SWITCH_OVER_ON_SLOW_DISK"),grace:B("GRACE",1e3,1)};function B(i,e,t=0){return{variable:i,write:n=>n/e,read:n=>n.number(i,t,864e5/e)*e}}function P(i){
+    return{variable:i,write:e=>e?"yes":"no",read:e=>e.oneOf(i,["yes","no"])==="yes"}}function Qr(i,e){return{variable:i,write:t=>t,read:t=>t.oneOf(i,e)}}var zc=Object.
+    keys(Jr);var lt=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function ms(i,e){let t=new ut(i),n=e(t);if(t.problems.
+    length>0)throw new lt(t.problems);return n}var ut=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="\
     a single non-empty line"){return this.checked(e,s=>t.test(s),n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){
     let s=r=>/^\d{1,9}$/.test(r)&&Number(r)>=t&&Number(r)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?
-    void 0:t}hosts(e){let t=s=>ct(s).length>0&&ct(s).every(qr),n=ct(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.
-    push(`${e} must name at most ${99} hosts, got ${n.length}`),n}addresses(e,t){let n=r=>r.split(",").map(o=>xt(o.trim(),t)),s=this.checked(e,r=>n(r).every(Boolean),
+    void 0:t}hosts(e){let t=s=>dt(s).length>0&&dt(s).every(Zr),n=dt(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.
+    push(`${e} must name at most ${99} hosts, got ${n.length}`),n}addresses(e,t){let n=r=>r.split(",").map(o=>kt(o.trim(),t)),s=this.checked(e,r=>n(r).every(Boolean),
     "addresses 'host:port', separated by commas");return n(s).filter(r=>r!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.
-    push(`${e} must be ${n}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function ct(i){return i.split(" ").filter(e=>e!=="")}function qr(i){return(0,hs.isIP)(
-    i)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(i)}function ms(i){return fs(i,e=>{let t=e.text("BIND"),n=e.oneOf("HOLDS_REPLIES",["yes","no"])==="yes";return{bind:t==="*"?void 0:t,runDir:e.path("RUN_DIR"),holdsReplies:n,
+    push(`${e} must be ${n}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function dt(i){return i.split(" ").filter(e=>e!=="")}function Zr(i){return(0,fs.isIP)(
+    i)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(i)}function ys(i){return ms(i,e=>{let t=e.text("BIND"),n=e.oneOf("HOLDS_REPLIES",["yes","no"])==="yes";return{bind:t==="*"?void 0:t,runDir:e.path("RUN_DIR"),holdsReplies:n,
     engine:n?e.oneOf("ENGINE",["redis","valkey"]):void 0,dataDir:n?e.path("DATA_DIR"):"",maxStaleMs:e.has("MAX_READ_STALENESS_MS")?e.number("MAX_READ_STALENESS_MS",
-    1):0,bufferBytes:n?e.number("RELAY_BUFFER_BYTES",1):0,relayConnections:n?e.number("RELAY_CONNECTIONS",1):0,tls:e.has("TLS_CLIENTS")?jr(e):void 0,front:e.has("SE\
-    NTINELS")?Gr(e):void 0}})}function jr(i){return{clients:i.oneOf("TLS_CLIENTS",["none","optional","required"]),transition:i.has("TLS_TRANSITION")?i.oneOf("TLS_TR\
-    ANSITION",["accept","prefer"]):void 0}}function Gr(i){return{maxConnections:i.number("FRONT_CONNECTIONS",1),members:{servers:i.hosts("SERVERS"),sentinels:i.hosts(
+    1):0,bufferBytes:n?e.number("RELAY_BUFFER_BYTES",1):0,relayConnections:n?e.number("RELAY_CONNECTIONS",1):0,tls:e.has("TLS_CLIENTS")?eo(e):void 0,front:e.has("SE\
+    NTINELS")?to(e):void 0}})}function eo(i){return{clients:i.oneOf("TLS_CLIENTS",["none","optional","required"]),transition:i.has("TLS_TRANSITION")?i.oneOf("TLS_TR\
+    ANSITION",["accept","prefer"]):void 0}}function to(i){return{maxConnections:i.number("FRONT_CONNECTIONS",1),members:{servers:i.hosts("SERVERS"),sentinels:i.hosts(
     "SENTINELS")},external:i.has("EXTERNAL_HOST")?{host:i.text("EXTERNAL_HOST"),firstPort:i.port("EXTERNAL_FIRST_PORT"),maxConnections:i.number("EXTERNAL_CONNECTION\
-    S",1)}:void 0}}async function Qr(){process.once("SIGTERM",()=>process.exit(0));let i=ms(process.env),e=await cn(i),t=i.holdsReplies?await us(eo(i),Z("gateway")):void 0,n=()=>[
-    ...ln(e),...t?.metrics()??[]],s=r=>t&&r.path===vt?t.drain().then(()=>({status:200,body:"drained"})):t&&r.path===bt?Zr(r,t,()=>t.refused()+dn(e)):{status:404,body:"\
-    not found"};await Pt({port:ft,host:i.bind,get:{"/livez":()=>Bt(),"/metrics":()=>Ft(Dt("redis_sentinel_gateway_",n()))},post:s})}function Zr({response:i},e,t){let n=t(),
+    S",1)}:void 0}}async function ro(){process.once("SIGTERM",()=>process.exit(0));let i=ys(process.env),e=await dn(i),t=i.holdsReplies?await ps(ao(i),Z("gateway")):void 0,n=()=>[
+    ...un(e),...t?.metrics()??[]],s=r=>t&&r.path===bt?t.drain().then(()=>({status:200,body:"drained"})):t&&r.path===Rt?oo(r,t,()=>t.refused()+ln(e)):{status:404,body:"\
+    not found"};await Pt({port:mt,host:i.bind,get:{"/livez":()=>Ft(),"/metrics":()=>Dt(Wt("redis_sentinel_gateway_",n()))},post:s})}function oo({response:i},e,t){let n=t(),
     s=()=>{i.write(`${t()>n?"!":""}${e.fsyncs()?"f":"."}`),n=t()},r=setInterval(s,1e3);e.fsyncEvents.on("change",s),i.once("close",()=>{clearInterval(r),e.fsyncEvents.
-    off("change",s)}),s()}function eo(i){let{bind:e,runDir:t,dataDir:n,engine:s,maxStaleMs:r,bufferBytes:o,relayConnections:a,tls:c}=i;return{serverSocket:(0,z.join)(
-    t,gt),host:e,ports:{master:6379,read:X,member:ht},accessFile:(0,z.join)(t,mt),termFile:(0,z.join)(t,yt),aofDir:(0,z.join)(n,"redis",Et),engine:s,maxStaleMs:r,bufferBytes:o,
-    maxConnections:a,tls:c&&ne(c,t)}}Qr().catch(i=>{console.error(i.message),process.exit(2)});
+    off("change",s)}),s()}function ao(i){let{bind:e,runDir:t,dataDir:n,engine:s,maxStaleMs:r,bufferBytes:o,relayConnections:a,tls:c}=i;return{serverSocket:(0,z.join)(
+    t,vt),host:e,ports:{master:6379,read:X,member:ft},accessFile:(0,z.join)(t,yt),termFile:(0,z.join)(t,gt),aofDir:(0,z.join)(n,"redis",At),engine:s,maxStaleMs:r,bufferBytes:o,
+    maxConnections:a,tls:c&&ne(c,t)}}ro().catch(i=>{console.error(i.message),process.exit(2)});
 immutable: true
 ---
 apiVersion: v1

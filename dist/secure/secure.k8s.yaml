@@ -721,12 +721,12 @@ metadata:
       ConfigMap/secure-agent-d3651222
       ConfigMap/secure-agent-19c6f48d
       ConfigMap/secure-config-e5055f47
-      ConfigMap/secure-gateway-bd6f246f
+      ConfigMap/secure-gateway-e4aa21e5
       ConfigMap/secure-internal-auth-b2f090bc
       ConfigMap/secure-verify-7e9ac08a
       ConfigMap/secure-verify-cfb0f548
       Job.batch/secure-internal-auth-2b5530a2
-      Job.batch/secure-verify-4aa4f039
+      Job.batch/secure-verify-dcdaf5dd
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1281,7 +1281,7 @@ spec:
               - configMap:
                   name: secure-agent-19c6f48d
               - configMap:
-                  name: secure-gateway-bd6f246f
+                  name: secure-gateway-e4aa21e5
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1608,7 +1608,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-4aa4f039
+  name: secure-verify-dcdaf5dd
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1621,7 +1621,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-6a4dbdbb
+        cdk8s-redis-sentinel/verifies: secure-ba504556
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -190,7 +190,7 @@ const REMEDIES: readonly (readonly [error: RegExp, remedy: string])[] = [
   [/x509: certificate signed by unknown/, "The certificate is not trusted. Add the CA to rclone's Secret as ca.crt."],
   [/NoSuchBucket|bucket.*not.*exist/i, 'The bucket does not exist. Create it, or correct the path.'],
   [
-    /connection refused|no such host|i\/o timeout|network is unreachable|no route to host|connection reset/i,
+    /connection refused|no such host|i\/o timeout|network is unreachable|no route to host|connection reset|closed network connection|broken pipe|": EOF/i,
     'The remote is unreachable. Check its address and backup.egress.',
   ],
 ];
