@@ -1,6 +1,6 @@
 // node bench/run.mjs bench/blocking
 //   Measures how long slow commands block each engine on the PATH, per million elements, and prints the size at which a
-//   command blocks for longer than the `maxLag` of the strict profile. It needs 3 GiB of memory and no cluster.
+//   command blocks for longer than the default `downAfter`. It needs 3 GiB of memory and no cluster.
 import { createConnection } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
@@ -16,7 +16,7 @@ import { INSTALLED, withServer } from '../../test/support/configured-server.js';
 const MILLION = 1_000_000;
 const ELEMENTS = 2 * MILLION;
 const PORT = 6379;
-const LIMIT_MS = Profile.STRICT.values.maxLag.toMilliseconds();
+const LIMIT_MS = Profile.DURABLE.values.downAfter.toMilliseconds();
 
 type Ask = (...command: string[]) => Promise<Reply>;
 /** Sends a command and discards the reply without parsing it. */

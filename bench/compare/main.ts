@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/compare [PART...] [--profiles async,strict,durable,cache] [--trials 5] [--keep]
+// node bench/run.mjs bench/compare [PART...] [--profiles async,durable,cache] [--trials 5] [--keep]
 //                                  [--baseline FOLDER] [--memory 1Gi] [--clients 50] [--bytes 100] [--requests 20000]
 //                                  [--workloads burst,bgsave]
 //   Compares each profile with plain Sentinel, as docs/comparison.md describes. It needs a build, and no cluster.
@@ -12,14 +12,13 @@
 //   worse than plain Sentinel in a workload.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { filled } from '../../test/e2e/faults/report.js';
 import { canEnforceLimits } from '../../test/support/cgroups.js';
 import { canRunMachines } from '../../test/support/machines/machines.js';
 import { ignoreSubscriptionTimeouts } from './clients/connect.js';
 import { measureIdle, measureThroughput } from './costs.js';
 import { appliesTo, FAULTS } from './faults.js';
 import { runWorkloads, type WorkloadSelection } from './ordinary/part.js';
-import { differencesIn, reasonFor, type WorkloadTrial, workloadTables } from './ordinary/table.js';
+import { differencesIn, reasonFor, type WorkloadTrial, workloadPages, workloadTables } from './ordinary/table.js';
 import { WORKLOADS } from './ordinary/workloads.js';
 import { addToRecord, type ComparisonTrial, conditionsNow, type ReportTrial, readRecord } from './record.js';
 import { type System, systemsOf } from './systems.js';
@@ -27,7 +26,6 @@ import { comparisonPages, fullTables, PROFILES } from './tables.js';
 import { runTrials } from './trials.js';
 
 const PARTS = [...Object.keys(FAULTS), 'idle', 'throughput', 'ordinary'];
-const PAGE = 'docs/comparison.md';
 const OPTIONS = {
   profiles: { type: 'string', default: PROFILES.join() },
   trials: { type: 'string' },
@@ -132,5 +130,5 @@ function logProgress(part: string, system: string, figures: object): void {
 function updatePages(): void {
   const read = (path: string) => readFileSync(path, 'utf8');
   for (const [page, text] of comparisonPages(readRecord('comparison'), read)) writeFileSync(page, text);
-  writeFileSync(PAGE, filled(read(PAGE), 'ordinary-days', workloadTables(readRecord('ordinary-days'))));
+  for (const [page, text] of workloadPages(readRecord('ordinary-days'), read)) writeFileSync(page, text);
 }

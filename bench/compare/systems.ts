@@ -20,29 +20,30 @@ export interface System {
  */
 export function systemsOf(profiles: readonly string[], keys: object, baseline?: string): System[] {
   const systems = new Map<string, System>();
-  const add = (name: string, checkout: string, profile: string, convert = (objects: KubeObject[]) => objects) =>
+  const add = (name: string, checkout: string, settings: object, convert = (objects: KubeObject[]) => objects) =>
     systems.set(name, {
       name,
       // An exported copy has no Git history.
       commit: existsSync(join(checkout, '.git')) ? testedCommit(checkout) : 'unknown',
-      objects: convert(synthesizeWith(checkout, { profile, ...keys })),
+      objects: convert(synthesizeWith(checkout, { ...settings, ...keys })),
     });
   for (const profile of profiles) {
-    if (baseline) add(`baseline ${profile}`, baseline, profile);
-    else add(plainRivalOf(profile), '.', settingsOf(profile), withoutAgent);
-    add(profile, '.', profile);
+    if (baseline) add(`baseline ${profile}`, baseline, { profile });
+    else add(plainRivalOf(profile), '.', plainSettingsOf(profile), withoutAgent);
+    add(profile, '.', { profile });
   }
   return [...systems.values()];
 }
 
 /** Returns the name of the plain Sentinel that has the settings of a profile. */
 export function plainRivalOf(profile: string): string {
-  return `plain ${settingsOf(profile)}`;
+  return `plain ${profile}`;
 }
 
-/** The servers of durable have the settings of strict. */
-function settingsOf(profile: string): string {
-  return profile === 'durable' ? 'strict' : profile;
+/** Returns the topology keys that give the servers the settings of a profile, but no relay. */
+export function plainSettingsOf(profile: string): object {
+  if (profile !== 'durable') return { profile };
+  return { profile: 'async', persistence: { appendOnly: { fsync: 'always' } }, writeSafety: { maxLag: '2s' } };
 }
 
 /** Waits until a system is healthy, and returns its master. It polls slowly, to spare the CPU for the other systems. */

@@ -6,7 +6,7 @@ import { type ComparisonTrial, sum, type TrialConditions, type TrialFigures } fr
 type Trials = readonly ComparisonTrial[];
 type Field = Exclude<keyof TrialFigures, 'error'>;
 
-export const PROFILES = ['async', 'strict', 'durable', 'cache'];
+export const PROFILES = ['async', 'durable', 'cache'];
 const NOT_RUN = 'not run';
 /** The systems in the README, with their titles. More columns would not fit a narrow screen. */
 const SUMMARY_COLUMNS = { 'plain async': 'Plain Sentinel', async: '`async`', durable: '`durable`' };

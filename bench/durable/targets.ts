@@ -11,6 +11,7 @@ import { freePort } from '../../test/support/free-port.js';
 import { Machines } from '../../test/support/machines/machines.js';
 import { compile } from '../../test/support/machines/programs.js';
 import { withoutAgent } from '../compare/plain.js';
+import { plainSettingsOf } from '../compare/systems.js';
 import type { Destination } from './load.js';
 
 export interface Delays {
@@ -52,7 +53,7 @@ export async function startBareServer(engine: string): Promise<Target> {
 /** The targets that run plain Sentinel: the profile whose settings each has, and whether its clients send `WAITAOF`. */
 const PLAIN: Readonly<Record<string, { profile: string; confirmsWrites: boolean }>> = {
   plain: { profile: 'async', confirmsWrites: false },
-  waitaof: { profile: 'strict', confirmsWrites: true },
+  waitaof: { profile: 'durable', confirmsWrites: true },
 };
 
 const VARIANTS: Readonly<Record<string, object>> = {
@@ -66,7 +67,10 @@ const VARIANTS: Readonly<Record<string, object>> = {
  */
 export async function startTopology(checkout: string, name: string, engine: string): Promise<Target> {
   const { profile = name, confirmsWrites } = PLAIN[name] ?? {};
-  const objects = synthesizeWith(checkout, { engine, ...(VARIANTS[name] ?? { profile }) });
+  const objects = synthesizeWith(checkout, {
+    engine,
+    ...(VARIANTS[name] ?? (name in PLAIN ? plainSettingsOf(profile) : { profile })),
+  });
   const rehearsal = await Rehearsal.create(name in PLAIN ? withoutAgent(objects) : objects);
   const machines = new Machines(rehearsal);
   await machines.start({ faultyDisks: false });

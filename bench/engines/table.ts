@@ -3,7 +3,7 @@ import { isAtLeast } from '../../src/contract/versions/version.js';
 
 export const RECORD = 'bench/records/engines.json';
 export const PAGE = 'docs/redis-or-valkey.md';
-export const COLUMNS = ['contract', 'cache', 'async', 'strict', 'durable'] as const;
+export const COLUMNS = ['contract', 'cache', 'async', 'durable'] as const;
 
 /** The results of one engine version. A column without a value was not run. */
 export type EngineResult = { readonly date: string } & Partial<Record<(typeof COLUMNS)[number], 'passed' | 'failed'>>;

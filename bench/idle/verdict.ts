@@ -1,7 +1,7 @@
 import { markdownTable } from '../../test/e2e/cluster/support/figures.js';
 import type { Cost } from './usage.js';
 
-/** The maximum CPU usage of an idle pod in the strict profile, over all containers, in millicores. */
+/** The maximum CPU usage of an idle pod in the durable profile, over all containers, in millicores. */
 const POD_LIMIT = 25;
 /** The maximum CPU usage of an idle agent, in millicores. */
 const AGENT_LIMIT = 8;

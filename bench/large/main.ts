@@ -1,7 +1,7 @@
-// node bench/run.mjs bench/large [--sizes 1,2] [--profiles strict,async] [--servers 3] [--faults 'master killed,...']
+// node bench/run.mjs bench/large [--sizes 1,2] [--profiles durable,async] [--servers 3] [--faults 'master killed,...']
 //   Fills a topology with the given gigabytes of data, injects faults, and prints the write outage, recovery time, data
 //   loss, syncs, load times and memory usage. It needs a disposable cluster and the environment of test:faults.
-//   The nodes need three times the memory of a server (twice with two servers, which `strict` does not allow), and the
+//   The nodes need three times the memory of a server (twice with two servers, which `durable` does not allow), and the
 //   volumes four times as much again.
 
 import { parseArgs } from 'node:util';
@@ -31,7 +31,7 @@ export async function main(args: readonly string[]): Promise<number> {
     args: [...args],
     options: {
       sizes: { type: 'string', default: '1' },
-      profiles: { type: 'string', default: 'strict,async' },
+      profiles: { type: 'string', default: 'durable,async' },
       servers: { type: 'string', default: '3' },
       faults: { type: 'string', default: FAULTS },
     },

@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/restart CHECKOUT... [--mebibytes 1024] [--profile strict] [--updates 1] [--crashes 1]
+// node bench/run.mjs bench/restart CHECKOUT... [--mebibytes 1024] [--profile durable] [--updates 1] [--crashes 1]
 //   Rehearses a rolling update and crashes of the master, with 2,000 writes a second. The built checkouts take turns, and
 //   only one topology runs at a time. It needs four times the data's size in memory, and as much on disk.
 //   Exits with 1 if a write is lost.
@@ -20,7 +20,7 @@ const FILL = "for key = 1, tonumber(ARGV[1]) do redis.call('COPY', 'original', '
 
 export async function main(args: readonly string[]): Promise<number> {
   const option = (value: string) => ({ type: 'string', default: value }) as const;
-  const options = { mebibytes: option('1024'), profile: option('strict'), updates: option('1'), crashes: option('1') };
+  const options = { mebibytes: option('1024'), profile: option('durable'), updates: option('1'), crashes: option('1') };
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   if (positionals.length === 0) throw new Error('Pass the folder of each checkout to measure.');
   const [mebibytes, updates, crashes] = [Number(values.mebibytes), Number(values.updates), Number(values.crashes)];

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-config-a6eff072
+  name: cache-config-696421ad
 data:
   launch.sh: |
     #!/bin/sh
@@ -283,7 +283,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill +failover
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
@@ -360,7 +360,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-auth-7bcbb66a
+  name: cache-auth-0751adc5
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -433,7 +433,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-auth-b2f090bc
+                  name: cache-auth-8e729965
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -503,7 +503,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-internal-auth-f3457367
+  name: cache-internal-auth-bca73129
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -576,7 +576,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-internal-auth-b2f090bc
+                  name: cache-internal-auth-8e729965
 ---
 apiVersion: v1
 kind: Service
@@ -832,17 +832,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-2f699d12
-      ConfigMap/cache-agent-d3651222
-      ConfigMap/cache-agent-19c6f48d
-      ConfigMap/cache-auth-b2f090bc
-      ConfigMap/cache-config-a6eff072
-      ConfigMap/cache-internal-auth-b2f090bc
-      ConfigMap/cache-verify-7e9ac08a
-      ConfigMap/cache-verify-cfb0f548
-      Job.batch/cache-auth-7bcbb66a
-      Job.batch/cache-internal-auth-f3457367
-      Job.batch/cache-verify-44093384
+      ConfigMap/cache-agent-299e6cf1
+      ConfigMap/cache-agent-afdadd9f
+      ConfigMap/cache-agent-f774d51c
+      ConfigMap/cache-auth-8e729965
+      ConfigMap/cache-config-696421ad
+      ConfigMap/cache-internal-auth-8e729965
+      ConfigMap/cache-verify-ab64ef2a
+      ConfigMap/cache-verify-8e4b538c
+      Job.batch/cache-auth-0751adc5
+      Job.batch/cache-internal-auth-bca73129
+      Job.batch/cache-verify-22afd055
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -925,8 +925,7 @@ metadata:
           "sentinelPassword": {
             "name": "cache-auth",
             "key": "password"
-          },
-          "waitReplicas": 0
+          }
         },
         "warnings": []
       }
@@ -1095,10 +1094,6 @@ spec:
               value: "0"
             - name: MAX_LAG
               value: "0"
-            - name: FLOW_CONTROL
-              value: "no"
-            - name: STRICT
-              value: "no"
             - name: HOLDS_REPLIES
               value: "no"
             - name: SYNCS_WRITES
@@ -1239,13 +1234,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-config-a6eff072
+                  name: cache-config-696421ad
               - configMap:
-                  name: cache-agent-2f699d12
+                  name: cache-agent-299e6cf1
               - configMap:
-                  name: cache-agent-d3651222
+                  name: cache-agent-afdadd9f
               - configMap:
-                  name: cache-agent-19c6f48d
+                  name: cache-agent-f774d51c
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1540,7 +1535,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-44093384
+  name: cache-verify-22afd055
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1553,7 +1548,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-939ee56b
+        cdk8s-redis-sentinel/verifies: cache-456fab7c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
@@ -1636,9 +1631,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-7e9ac08a
+                  name: cache-verify-ab64ef2a
               - configMap:
-                  name: cache-verify-cfb0f548
+                  name: cache-verify-8e4b538c
         - name: password
           secret:
             defaultMode: 288

@@ -25,7 +25,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-config-1b416625
+  name: company-config-2634f80a
 data:
   launch.sh: |
     #!/bin/sh
@@ -291,7 +291,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
     user gateway %R~* &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list +latency|histogram
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
@@ -373,7 +373,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-auth-bd7d073d
+  name: company-auth-b8ef6e89
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -451,7 +451,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-auth-b2f090bc
+                  name: company-auth-8e729965
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -525,7 +525,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-internal-auth-8606f81c
+  name: company-internal-auth-770ef60a
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -603,7 +603,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-internal-auth-b2f090bc
+                  name: company-internal-auth-8e729965
 ---
 apiVersion: v1
 kind: Service
@@ -865,18 +865,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-2f699d12
-      ConfigMap/company-agent-d3651222
-      ConfigMap/company-agent-19c6f48d
-      ConfigMap/company-auth-b2f090bc
-      ConfigMap/company-config-1b416625
-      ConfigMap/company-gateway-e4aa21e5
-      ConfigMap/company-internal-auth-b2f090bc
-      ConfigMap/company-verify-7e9ac08a
-      ConfigMap/company-verify-cfb0f548
-      Job.batch/company-auth-bd7d073d
-      Job.batch/company-internal-auth-8606f81c
-      Job.batch/company-verify-bd18862d
+      ConfigMap/company-agent-299e6cf1
+      ConfigMap/company-agent-afdadd9f
+      ConfigMap/company-agent-f774d51c
+      ConfigMap/company-auth-8e729965
+      ConfigMap/company-config-2634f80a
+      ConfigMap/company-gateway-af09c703
+      ConfigMap/company-internal-auth-8e729965
+      ConfigMap/company-verify-ab64ef2a
+      ConfigMap/company-verify-8e4b538c
+      Job.batch/company-auth-b8ef6e89
+      Job.batch/company-internal-auth-770ef60a
+      Job.batch/company-verify-717883a4
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -966,8 +966,7 @@ metadata:
           "sentinelPassword": {
             "name": "company-auth",
             "key": "password"
-          },
-          "waitReplicas": 0
+          }
         },
         "warnings": []
       }
@@ -1162,10 +1161,6 @@ spec:
               value: "1"
             - name: MAX_LAG
               value: "2"
-            - name: FLOW_CONTROL
-              value: "no"
-            - name: STRICT
-              value: "yes"
             - name: HOLDS_REPLIES
               value: "yes"
             - name: SYNCS_WRITES
@@ -1376,15 +1371,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-config-1b416625
+                  name: company-config-2634f80a
               - configMap:
-                  name: company-agent-2f699d12
+                  name: company-agent-299e6cf1
               - configMap:
-                  name: company-agent-d3651222
+                  name: company-agent-afdadd9f
               - configMap:
-                  name: company-agent-19c6f48d
+                  name: company-agent-f774d51c
               - configMap:
-                  name: company-gateway-e4aa21e5
+                  name: company-gateway-af09c703
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1697,7 +1692,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-bd18862d
+  name: company-verify-717883a4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1710,7 +1705,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-08efb464
+        cdk8s-redis-sentinel/verifies: company-64fbeff2
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
@@ -1800,9 +1795,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-7e9ac08a
+                  name: company-verify-ab64ef2a
               - configMap:
-                  name: company-verify-cfb0f548
+                  name: company-verify-8e4b538c
         - name: password
           secret:
             defaultMode: 288

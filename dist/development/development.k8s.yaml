@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-config-afa35214
+  name: development-config-a4aa17c0
 data:
   launch.sh: |
     #!/bin/sh
@@ -289,7 +289,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
     user gateway %R~* &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list +latency|histogram
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
@@ -386,7 +386,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-internal-auth-befa4f38
+  name: development-internal-auth-04414fe6
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -459,7 +459,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-internal-auth-b2f090bc
+                  name: development-internal-auth-8e729965
 ---
 apiVersion: v1
 kind: Service
@@ -715,16 +715,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-2f699d12
-      ConfigMap/development-agent-d3651222
-      ConfigMap/development-agent-19c6f48d
-      ConfigMap/development-config-afa35214
-      ConfigMap/development-gateway-e4aa21e5
-      ConfigMap/development-internal-auth-b2f090bc
-      ConfigMap/development-verify-7e9ac08a
-      ConfigMap/development-verify-cfb0f548
-      Job.batch/development-internal-auth-befa4f38
-      Job.batch/development-verify-63494e07
+      ConfigMap/development-agent-299e6cf1
+      ConfigMap/development-agent-afdadd9f
+      ConfigMap/development-agent-f774d51c
+      ConfigMap/development-config-a4aa17c0
+      ConfigMap/development-gateway-af09c703
+      ConfigMap/development-internal-auth-8e729965
+      ConfigMap/development-verify-ab64ef2a
+      ConfigMap/development-verify-8e4b538c
+      Job.batch/development-internal-auth-04414fe6
+      Job.batch/development-verify-dc0e7079
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -810,8 +810,7 @@ metadata:
           "sentinelPassword": {
             "name": "development-auth",
             "key": "password"
-          },
-          "waitReplicas": 0
+          }
         },
         "warnings": []
       }
@@ -986,10 +985,6 @@ spec:
               value: "1"
             - name: MAX_LAG
               value: "2"
-            - name: FLOW_CONTROL
-              value: "no"
-            - name: STRICT
-              value: "yes"
             - name: HOLDS_REPLIES
               value: "yes"
             - name: SYNCS_WRITES
@@ -1196,15 +1191,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-config-afa35214
+                  name: development-config-a4aa17c0
               - configMap:
-                  name: development-agent-2f699d12
+                  name: development-agent-299e6cf1
               - configMap:
-                  name: development-agent-d3651222
+                  name: development-agent-afdadd9f
               - configMap:
-                  name: development-agent-19c6f48d
+                  name: development-agent-f774d51c
               - configMap:
-                  name: development-gateway-e4aa21e5
+                  name: development-gateway-af09c703
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1509,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-63494e07
+  name: development-verify-dc0e7079
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1522,7 +1517,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-d8c05b4c
+        cdk8s-redis-sentinel/verifies: development-e7499390
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development
@@ -1607,9 +1602,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-7e9ac08a
+                  name: development-verify-ab64ef2a
               - configMap:
-                  name: development-verify-cfb0f548
+                  name: development-verify-8e4b538c
         - name: password
           secret:
             defaultMode: 288

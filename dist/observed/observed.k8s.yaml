@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-config-27c61d2b
+  name: observed-config-615e17e8
 data:
   launch.sh: |
     #!/bin/sh
@@ -287,7 +287,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
     user gateway %R~* &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list +latency|histogram
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill +failover
@@ -365,7 +365,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-internal-auth-d29304c7
+  name: observed-internal-auth-667b6a1f
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -438,7 +438,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-internal-auth-b2f090bc
+                  name: observed-internal-auth-8e729965
 ---
 apiVersion: v1
 kind: Service
@@ -741,17 +741,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-2f699d12
-      ConfigMap/observed-agent-d3651222
-      ConfigMap/observed-agent-19c6f48d
-      ConfigMap/observed-config-27c61d2b
-      ConfigMap/observed-gateway-e4aa21e5
-      ConfigMap/observed-internal-auth-b2f090bc
+      ConfigMap/observed-agent-299e6cf1
+      ConfigMap/observed-agent-afdadd9f
+      ConfigMap/observed-agent-f774d51c
+      ConfigMap/observed-config-615e17e8
+      ConfigMap/observed-gateway-af09c703
+      ConfigMap/observed-internal-auth-8e729965
       ConfigMap/observed-proxy-62dee08c
-      ConfigMap/observed-verify-7e9ac08a
-      ConfigMap/observed-verify-cfb0f548
-      Job.batch/observed-internal-auth-d29304c7
-      Job.batch/observed-verify-48f41558
+      ConfigMap/observed-verify-ab64ef2a
+      ConfigMap/observed-verify-8e4b538c
+      Job.batch/observed-internal-auth-667b6a1f
+      Job.batch/observed-verify-512c271f
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -847,8 +847,7 @@ metadata:
           "sentinelPassword": {
             "name": "observed-auth",
             "key": "password"
-          },
-          "waitReplicas": 0
+          }
         },
         "warnings": []
       }
@@ -1057,10 +1056,6 @@ spec:
               value: "1"
             - name: MAX_LAG
               value: "2"
-            - name: FLOW_CONTROL
-              value: "no"
-            - name: STRICT
-              value: "yes"
             - name: HOLDS_REPLIES
               value: "yes"
             - name: SYNCS_WRITES
@@ -1273,15 +1268,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-27c61d2b
+                  name: observed-config-615e17e8
               - configMap:
-                  name: observed-agent-2f699d12
+                  name: observed-agent-299e6cf1
               - configMap:
-                  name: observed-agent-d3651222
+                  name: observed-agent-afdadd9f
               - configMap:
-                  name: observed-agent-19c6f48d
+                  name: observed-agent-f774d51c
               - configMap:
-                  name: observed-gateway-e4aa21e5
+                  name: observed-gateway-af09c703
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -2423,15 +2418,6 @@ spec:
           for: 2m
           labels:
             severity: critical
-        - alert: RedisSentinelFenced
-          annotations:
-            description: "The master can reach neither enough replicas nor a majority of the Sentinels, so it has paused writes. If a majority of the Sentinels can reach each other, they elect a new master. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='Fenced'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
-            runbook: The master has paused writes because it cannot reach enough replicas or Sentinels. Repair this node's network.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is an isolated master, and has paused writes
-          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="Fenced"}) == 1
-          for: 1m30s
-          labels:
-            severity: critical
         - alert: RedisSentinelWritesRefused
           annotations:
             description: "The master refuses writes, for example because too few replicas are in sync, its disk fails, or a script or CLIENT PAUSE blocks it. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='WritesRefused'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
@@ -2448,18 +2434,6 @@ spec:
           for: 2m
           labels:
             severity: critical
-        - alert: RedisSentinelWritesThrottled
-          annotations:
-            description: "Clients write faster than the replicas can follow, so the master pauses writes. That keeps the loss in a failover within maxLag. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='WritesThrottled'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
-            runbook: |-
-              Clients write faster than the replicas can follow. The master therefore slows its writers.
-              That is expected during a bulk load. Otherwise, check the replicas' disks and CPU. If the master's node has a slow link, reduce the writes until a replica is in sync, and run `cdkrs switchover observed`.
-              A higher `writeSafety.maxLag` absorbs longer bursts, but a failover can then lose more writes. To accept any lag instead of pauses, set `writeSafety: { flowControl: false }`.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a master that slows its writers
-          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="WritesThrottled"}) == 1
-          for: 5m
-          labels:
-            severity: warning
         - alert: RedisSentinelReplicaLagging
           annotations:
             description: "A connected replica lacks writes that are older than maxLag. The topology tolerates fewer failures until that replica has caught up. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ReplicaLagging'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
@@ -3099,7 +3073,7 @@ data:
           "type": "prometheus",
           "uid": "$datasource"
          },
-         "expr": "max((1 - max by (pod) (redis_sentinel_agent_condition{namespace=\"$namespace\", topology=\"observed\", type=~\"MemoryFull|ClientLimitReached|Fenced|WritesRefused|UserChanged\"})) and on (pod) topk(1, max by (pod) (redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}))) or vector(0)",
+         "expr": "max((1 - max by (pod) (redis_sentinel_agent_condition{namespace=\"$namespace\", topology=\"observed\", type=~\"MemoryFull|ClientLimitReached|WritesRefused|UserChanged\"})) and on (pod) topk(1, max by (pod) (redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}))) or vector(0)",
          "instant": true
         }
        ]
@@ -5264,7 +5238,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-48f41558
+  name: observed-verify-512c271f
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5277,7 +5251,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-b4e5bd7f observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-681a0a86 observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
@@ -5366,9 +5340,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-7e9ac08a
+                  name: observed-verify-ab64ef2a
               - configMap:
-                  name: observed-verify-cfb0f548
+                  name: observed-verify-8e4b538c
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-config-1b416625
+  name: production-config-2634f80a
 data:
   launch.sh: |
     #!/bin/sh
@@ -289,7 +289,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
     user gateway %R~* &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list +latency|histogram
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
@@ -367,7 +367,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-internal-auth-72d3f214
+  name: production-internal-auth-045a1100
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -440,7 +440,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-internal-auth-b2f090bc
+                  name: production-internal-auth-8e729965
 ---
 apiVersion: v1
 kind: Service
@@ -696,16 +696,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-2f699d12
-      ConfigMap/production-agent-d3651222
-      ConfigMap/production-agent-19c6f48d
-      ConfigMap/production-config-1b416625
-      ConfigMap/production-gateway-e4aa21e5
-      ConfigMap/production-internal-auth-b2f090bc
-      ConfigMap/production-verify-7e9ac08a
-      ConfigMap/production-verify-cfb0f548
-      Job.batch/production-internal-auth-72d3f214
-      Job.batch/production-verify-866dcb7e
+      ConfigMap/production-agent-299e6cf1
+      ConfigMap/production-agent-afdadd9f
+      ConfigMap/production-agent-f774d51c
+      ConfigMap/production-config-2634f80a
+      ConfigMap/production-gateway-af09c703
+      ConfigMap/production-internal-auth-8e729965
+      ConfigMap/production-verify-ab64ef2a
+      ConfigMap/production-verify-8e4b538c
+      Job.batch/production-internal-auth-045a1100
+      Job.batch/production-verify-d0ec29e7
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -790,8 +790,7 @@ metadata:
           "sentinelPassword": {
             "name": "production-auth",
             "key": "password"
-          },
-          "waitReplicas": 0
+          }
         },
         "warnings": []
       }
@@ -966,10 +965,6 @@ spec:
               value: "1"
             - name: MAX_LAG
               value: "2"
-            - name: FLOW_CONTROL
-              value: "no"
-            - name: STRICT
-              value: "yes"
             - name: HOLDS_REPLIES
               value: "yes"
             - name: SYNCS_WRITES
@@ -1176,15 +1171,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-config-1b416625
+                  name: production-config-2634f80a
               - configMap:
-                  name: production-agent-2f699d12
+                  name: production-agent-299e6cf1
               - configMap:
-                  name: production-agent-d3651222
+                  name: production-agent-afdadd9f
               - configMap:
-                  name: production-agent-19c6f48d
+                  name: production-agent-f774d51c
               - configMap:
-                  name: production-gateway-e4aa21e5
+                  name: production-gateway-af09c703
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1489,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-866dcb7e
+  name: production-verify-d0ec29e7
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1502,7 +1497,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-741405b2
+        cdk8s-redis-sentinel/verifies: production-a5ceed23
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
@@ -1587,9 +1582,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-7e9ac08a
+                  name: production-verify-ab64ef2a
               - configMap:
-                  name: production-verify-cfb0f548
+                  name: production-verify-8e4b538c
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-config-afa35214
+  name: quickstart-config-a4aa17c0
 data:
   launch.sh: |
     #!/bin/sh
@@ -289,7 +289,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
     user gateway %R~* &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list +latency|histogram
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
@@ -367,7 +367,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-auth-c568157f
+  name: quickstart-auth-270aa601
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -440,7 +440,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-auth-b2f090bc
+                  name: quickstart-auth-8e729965
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -510,7 +510,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-internal-auth-091cb2c8
+  name: quickstart-internal-auth-65828f1f
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -583,7 +583,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-internal-auth-b2f090bc
+                  name: quickstart-internal-auth-8e729965
 ---
 apiVersion: v1
 kind: Service
@@ -839,18 +839,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-2f699d12
-      ConfigMap/quickstart-agent-d3651222
-      ConfigMap/quickstart-agent-19c6f48d
-      ConfigMap/quickstart-auth-b2f090bc
-      ConfigMap/quickstart-config-afa35214
-      ConfigMap/quickstart-gateway-e4aa21e5
-      ConfigMap/quickstart-internal-auth-b2f090bc
-      ConfigMap/quickstart-verify-7e9ac08a
-      ConfigMap/quickstart-verify-cfb0f548
-      Job.batch/quickstart-auth-c568157f
-      Job.batch/quickstart-internal-auth-091cb2c8
-      Job.batch/quickstart-verify-983b2db4
+      ConfigMap/quickstart-agent-299e6cf1
+      ConfigMap/quickstart-agent-afdadd9f
+      ConfigMap/quickstart-agent-f774d51c
+      ConfigMap/quickstart-auth-8e729965
+      ConfigMap/quickstart-config-a4aa17c0
+      ConfigMap/quickstart-gateway-af09c703
+      ConfigMap/quickstart-internal-auth-8e729965
+      ConfigMap/quickstart-verify-ab64ef2a
+      ConfigMap/quickstart-verify-8e4b538c
+      Job.batch/quickstart-auth-270aa601
+      Job.batch/quickstart-internal-auth-65828f1f
+      Job.batch/quickstart-verify-5a628307
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -938,8 +938,7 @@ metadata:
           "sentinelPassword": {
             "name": "quickstart-auth",
             "key": "password"
-          },
-          "waitReplicas": 0
+          }
         },
         "warnings": []
       }
@@ -1114,10 +1113,6 @@ spec:
               value: "1"
             - name: MAX_LAG
               value: "2"
-            - name: FLOW_CONTROL
-              value: "no"
-            - name: STRICT
-              value: "yes"
             - name: HOLDS_REPLIES
               value: "yes"
             - name: SYNCS_WRITES
@@ -1324,15 +1319,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-config-afa35214
+                  name: quickstart-config-a4aa17c0
               - configMap:
-                  name: quickstart-agent-2f699d12
+                  name: quickstart-agent-299e6cf1
               - configMap:
-                  name: quickstart-agent-d3651222
+                  name: quickstart-agent-afdadd9f
               - configMap:
-                  name: quickstart-agent-19c6f48d
+                  name: quickstart-agent-f774d51c
               - configMap:
-                  name: quickstart-gateway-e4aa21e5
+                  name: quickstart-gateway-af09c703
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1639,7 +1634,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-983b2db4
+  name: quickstart-verify-5a628307
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1652,7 +1647,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-25379dd5
+        cdk8s-redis-sentinel/verifies: quickstart-56e749d2
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart
@@ -1737,9 +1732,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-7e9ac08a
+                  name: quickstart-verify-ab64ef2a
               - configMap:
-                  name: quickstart-verify-cfb0f548
+                  name: quickstart-verify-8e4b538c
         - name: password
           secret:
             defaultMode: 288

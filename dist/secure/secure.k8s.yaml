@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-config-e5055f47
+  name: secure-config-9f14666c
 data:
   launch.sh: |
     #!/bin/sh
@@ -305,7 +305,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default off resetpass ~* &* +@all
-    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
     user gateway %R~* &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list +latency|histogram
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
@@ -384,7 +384,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-internal-auth-2b5530a2
+  name: secure-internal-auth-9911a144
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -457,7 +457,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-internal-auth-b2f090bc
+                  name: secure-internal-auth-8e729965
 ---
 apiVersion: v1
 kind: Service
@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-2f699d12
-      ConfigMap/secure-agent-d3651222
-      ConfigMap/secure-agent-19c6f48d
-      ConfigMap/secure-config-e5055f47
-      ConfigMap/secure-gateway-e4aa21e5
-      ConfigMap/secure-internal-auth-b2f090bc
-      ConfigMap/secure-verify-7e9ac08a
-      ConfigMap/secure-verify-cfb0f548
-      Job.batch/secure-internal-auth-2b5530a2
-      Job.batch/secure-verify-dcdaf5dd
+      ConfigMap/secure-agent-299e6cf1
+      ConfigMap/secure-agent-afdadd9f
+      ConfigMap/secure-agent-f774d51c
+      ConfigMap/secure-config-9f14666c
+      ConfigMap/secure-gateway-af09c703
+      ConfigMap/secure-internal-auth-8e729965
+      ConfigMap/secure-verify-ab64ef2a
+      ConfigMap/secure-verify-8e4b538c
+      Job.batch/secure-internal-auth-9911a144
+      Job.batch/secure-verify-4a5b5f8f
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -819,8 +819,7 @@ metadata:
               "key": "ca.crt"
             },
             "clients": "none"
-          },
-          "waitReplicas": 0
+          }
         },
         "warnings": []
       }
@@ -1037,10 +1036,6 @@ spec:
               value: "1"
             - name: MAX_LAG
               value: "2"
-            - name: FLOW_CONTROL
-              value: "no"
-            - name: STRICT
-              value: "yes"
             - name: HOLDS_REPLIES
               value: "yes"
             - name: SYNCS_WRITES
@@ -1273,15 +1268,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-e5055f47
+                  name: secure-config-9f14666c
               - configMap:
-                  name: secure-agent-2f699d12
+                  name: secure-agent-299e6cf1
               - configMap:
-                  name: secure-agent-d3651222
+                  name: secure-agent-afdadd9f
               - configMap:
-                  name: secure-agent-19c6f48d
+                  name: secure-agent-f774d51c
               - configMap:
-                  name: secure-gateway-e4aa21e5
+                  name: secure-gateway-af09c703
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1608,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-dcdaf5dd
+  name: secure-verify-4a5b5f8f
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1621,7 +1616,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-ba504556
+        cdk8s-redis-sentinel/verifies: secure-50d4bf74
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
@@ -1715,9 +1710,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-7e9ac08a
+                  name: secure-verify-ab64ef2a
               - configMap:
-                  name: secure-verify-cfb0f548
+                  name: secure-verify-8e4b538c
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-a
-  name: shard-a-config-a440057d
+  name: shard-a-config-e60f6b82
 data:
   launch.sh: |
     #!/bin/sh
@@ -284,7 +284,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
@@ -361,7 +361,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-a
-  name: shard-a-internal-auth-90e819d1
+  name: shard-a-internal-auth-3af5573c
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -434,7 +434,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-a-internal-auth-b2f090bc
+                  name: shard-a-internal-auth-8e729965
 ---
 apiVersion: v1
 kind: Service
@@ -690,12 +690,12 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-2f699d12
-      ConfigMap/shard-a-agent-d3651222
-      ConfigMap/shard-a-agent-19c6f48d
-      ConfigMap/shard-a-config-a440057d
-      ConfigMap/shard-a-internal-auth-b2f090bc
-      Job.batch/shard-a-internal-auth-90e819d1
+      ConfigMap/shard-a-agent-299e6cf1
+      ConfigMap/shard-a-agent-afdadd9f
+      ConfigMap/shard-a-agent-f774d51c
+      ConfigMap/shard-a-config-e60f6b82
+      ConfigMap/shard-a-internal-auth-8e729965
+      Job.batch/shard-a-internal-auth-3af5573c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-a-servers
@@ -774,8 +774,7 @@ metadata:
           "sentinelPassword": {
             "name": "shard-a-auth",
             "key": "password"
-          },
-          "waitReplicas": 0
+          }
         },
         "warnings": []
       }
@@ -944,10 +943,6 @@ spec:
               value: "0"
             - name: MAX_LAG
               value: "0"
-            - name: FLOW_CONTROL
-              value: "no"
-            - name: STRICT
-              value: "no"
             - name: HOLDS_REPLIES
               value: "no"
             - name: SYNCS_WRITES
@@ -1088,13 +1083,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-a-config-a440057d
+                  name: shard-a-config-e60f6b82
               - configMap:
-                  name: shard-a-agent-2f699d12
+                  name: shard-a-agent-299e6cf1
               - configMap:
-                  name: shard-a-agent-d3651222
+                  name: shard-a-agent-afdadd9f
               - configMap:
-                  name: shard-a-agent-19c6f48d
+                  name: shard-a-agent-f774d51c
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1336,7 +1331,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-b
-  name: shard-b-config-a440057d
+  name: shard-b-config-e60f6b82
 data:
   launch.sh: |
     #!/bin/sh
@@ -1597,7 +1592,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
@@ -1674,7 +1669,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-b
-  name: shard-b-internal-auth-0faf8061
+  name: shard-b-internal-auth-3a48f61a
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -1747,7 +1742,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-b-internal-auth-b2f090bc
+                  name: shard-b-internal-auth-8e729965
 ---
 apiVersion: v1
 kind: Service
@@ -2003,12 +1998,12 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-2f699d12
-      ConfigMap/shard-b-agent-d3651222
-      ConfigMap/shard-b-agent-19c6f48d
-      ConfigMap/shard-b-config-a440057d
-      ConfigMap/shard-b-internal-auth-b2f090bc
-      Job.batch/shard-b-internal-auth-0faf8061
+      ConfigMap/shard-b-agent-299e6cf1
+      ConfigMap/shard-b-agent-afdadd9f
+      ConfigMap/shard-b-agent-f774d51c
+      ConfigMap/shard-b-config-e60f6b82
+      ConfigMap/shard-b-internal-auth-8e729965
+      Job.batch/shard-b-internal-auth-3a48f61a
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-b-servers
@@ -2087,8 +2082,7 @@ metadata:
           "sentinelPassword": {
             "name": "shard-b-auth",
             "key": "password"
-          },
-          "waitReplicas": 0
+          }
         },
         "warnings": []
       }
@@ -2257,10 +2251,6 @@ spec:
               value: "0"
             - name: MAX_LAG
               value: "0"
-            - name: FLOW_CONTROL
-              value: "no"
-            - name: STRICT
-              value: "no"
             - name: HOLDS_REPLIES
               value: "no"
             - name: SYNCS_WRITES
@@ -2401,13 +2391,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-b-config-a440057d
+                  name: shard-b-config-e60f6b82
               - configMap:
-                  name: shard-b-agent-2f699d12
+                  name: shard-b-agent-299e6cf1
               - configMap:
-                  name: shard-b-agent-d3651222
+                  name: shard-b-agent-afdadd9f
               - configMap:
-                  name: shard-b-agent-19c6f48d
+                  name: shard-b-agent-f774d51c
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -2649,7 +2639,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-c
-  name: shard-c-config-a440057d
+  name: shard-c-config-e60f6b82
 data:
   launch.sh: |
     #!/bin/sh
@@ -2910,7 +2900,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark &redis-sentinel:agent:confirm -@all +ping +info +wait +publish +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
@@ -2987,7 +2977,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-c
-  name: shard-c-internal-auth-d9686d1e
+  name: shard-c-internal-auth-90247efd
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -3060,7 +3050,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-c-internal-auth-b2f090bc
+                  name: shard-c-internal-auth-8e729965
 ---
 apiVersion: v1
 kind: Service
@@ -3316,12 +3306,12 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-2f699d12
-      ConfigMap/shard-c-agent-d3651222
-      ConfigMap/shard-c-agent-19c6f48d
-      ConfigMap/shard-c-config-a440057d
-      ConfigMap/shard-c-internal-auth-b2f090bc
-      Job.batch/shard-c-internal-auth-d9686d1e
+      ConfigMap/shard-c-agent-299e6cf1
+      ConfigMap/shard-c-agent-afdadd9f
+      ConfigMap/shard-c-agent-f774d51c
+      ConfigMap/shard-c-config-e60f6b82
+      ConfigMap/shard-c-internal-auth-8e729965
+      Job.batch/shard-c-internal-auth-90247efd
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-c-servers
@@ -3400,8 +3390,7 @@ metadata:
           "sentinelPassword": {
             "name": "shard-c-auth",
             "key": "password"
-          },
-          "waitReplicas": 0
+          }
         },
         "warnings": []
       }
@@ -3570,10 +3559,6 @@ spec:
               value: "0"
             - name: MAX_LAG
               value: "0"
-            - name: FLOW_CONTROL
-              value: "no"
-            - name: STRICT
-              value: "no"
             - name: HOLDS_REPLIES
               value: "no"
             - name: SYNCS_WRITES
@@ -3714,13 +3699,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: shard-c-config-a440057d
+                  name: shard-c-config-e60f6b82
               - configMap:
-                  name: shard-c-agent-2f699d12
+                  name: shard-c-agent-299e6cf1
               - configMap:
-                  name: shard-c-agent-d3651222
+                  name: shard-c-agent-afdadd9f
               - configMap:
-                  name: shard-c-agent-19c6f48d
+                  name: shard-c-agent-f774d51c
         - name: internal-auth
           secret:
             defaultMode: 288

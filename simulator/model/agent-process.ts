@@ -54,9 +54,9 @@ export abstract class AgentProcess {
     if (!this.dead) this.driver.changed();
   }
 
-  toServer(address: MemberAddress, purpose: ConnectionPurpose, events: PeerConnectionEvents): SimulatedConnection {
+  toServer(address: MemberAddress, _purpose: ConnectionPurpose, events: PeerConnectionEvents): SimulatedConnection {
     const connection = this.connect(this.world.serverAt(address) as SimulatedServer, events);
-    if (purpose !== 'confirm') this.toServers.set(address, connection);
+    this.toServers.set(address, connection);
     return connection;
   }
 
@@ -132,7 +132,6 @@ export abstract class AgentProcess {
     this.stops++;
     return () => {
       if (--this.stops > 0 || this.dead) return;
-      this.pod.agentBackAt = this.world.events.now;
       const { inbox } = this;
       this.inbox = [];
       // After a stall, either the overdue timers or the queued input may run first. The agent must handle both orders.

@@ -1,7 +1,6 @@
 import { Clock } from '../../src/programs/agent/common/clock.js';
 import { nextDue } from '../../src/programs/agent/common/periodic.js';
 import type {
-  ConfirmationResult,
   MutableSentinelState,
   MutableServerState,
   Transport,
@@ -41,7 +40,7 @@ import { SimulatedIncarnation } from './incarnation.js';
 import { REPORTS } from './network.js';
 import { SimulatedPassword } from './password.js';
 import type { ContainerState, SimulatedPod } from './pod.js';
-import { confirmQuery, sentinelQueries, serverQueries } from './queries.js';
+import { sentinelQueries, serverQueries } from './queries.js';
 import type { Sentinel } from './sentinel.js';
 import { SimulatedEntries } from './sentinel-entries.js';
 import type { SimulatedServer } from './server.js';
@@ -123,10 +122,6 @@ export class SimulatedAgent extends AgentProcess implements DriverHost, Transpor
 
   serverQueries(address: MemberAddress, seen: MutableServerState) {
     return serverQueries(this.world.serverAt(address) as SimulatedServer, seen);
-  }
-
-  confirmQuery(confirmed: (round: ConfirmationResult) => boolean): SimulatedQuery {
-    return confirmQuery(this.pod.server as SimulatedServer, this.plan.minReplicas, confirmed);
   }
 
   sentinelQueries(address: MemberAddress, seen: MutableSentinelState) {

@@ -107,7 +107,7 @@ export class Checks {
     this.checkEmpty(server);
     // A server whose agent was slow can be promoted after a later election. Such a master confirms nothing.
     const { admittedEpoch = 0 } = server;
-    if (this.world.setting.policy.strict && admittedEpoch >= this.newestEpoch) {
+    if (this.world.setting.policy.isDurable && admittedEpoch >= this.newestEpoch) {
       this.newestEpoch = admittedEpoch;
       this.lost(this.world.ledger.missing(server.dataset).confirmed);
     }
@@ -162,7 +162,7 @@ export class Checks {
     );
   }
 
-  /** Checks for split brain when a server accepts a write. */
+  /** Checks that a replaced master which accepts a write has not become the master of its successor. */
   accepted(server: SimulatedServer): void {
     if (server.tenure >= this.newest) {
       this.newest = server.tenure;
@@ -171,17 +171,6 @@ export class Checks {
     }
     const { link } = this.successor ?? {};
     if (link?.master === server && link.state === 'up') this.checkReturn(server, 'its successor replicates from it');
-    // Only `strict` fences a replaced master, and only while that master's agent runs on time. The other profiles either
-    // allow such a write or never acknowledge it. In every profile, the ledger still checks that no confirmed write is lost.
-    const { policy, timerScales } = this.world.setting;
-    const { agent, agentBackAt = 0 } = this.world.pods[server.host] ?? {};
-    const isFenceable =
-      agent !== undefined && !agent.stopped && this.now - agentBackAt > policy.downAfter && !timerScales;
-    if (!policy.strict || policy.holdsReplies || !isFenceable) return;
-    this.world.violated(
-      'two servers accept writes',
-      `${server.name} accepted a write after the new master had accepted one`,
-    );
   }
 
   /**

@@ -7,11 +7,9 @@ import type { Setting, SimulatedEngineSettings } from './setting.js';
 
 export type Invariant =
   | 'a confirmed write is lost'
-  | 'more writes are lost than the profile allows'
   | 'a replaced master returned without an election'
   | 'a healthy majority makes no progress'
   | 'a read is stale'
-  | 'two servers accept writes'
   | 'an empty server became master'
   | 'the Sentinels disagree in one epoch'
   | 'an unnecessary failover'

@@ -182,7 +182,7 @@ function setRole(
     server.feed.disconnectEpoch();
     if (role.staysMaster) return true;
   } else if (role.isHeld) server.loginEpoch = NO_SUCH_EPOCH;
-  else server.loginEpoch = plan.strict ? role.epoch : undefined;
+  else server.loginEpoch = plan.isDurable ? role.epoch : undefined;
   server.follow(world.serverAt(master ?? plan.me) as SimulatedServer);
   // The delay lets the reply go out first, because the real command spares the connection that sent it.
   if (wasMaster) server.later(0.1, server.life, () => server.dropClients());

@@ -182,16 +182,12 @@ export class SimulatedPod<Agent extends PodAgent = PodAgent> {
     this.agent?.changed();
   }
 
-  /** The time at which the agent last started or resumed after a stall. */
-  agentBackAt = 0;
-
   private startAgent(): void {
     // The agent does not start with an expired certificate.
     if (this.mounted.certificate.expiresAt <= this.world.events.now) {
       this.later(1000, () => this.startAgent());
       return;
     }
-    this.agentBackAt = this.world.events.now;
     this.agent = this.world.newAgent(this);
     this.world.note(() => [this.agent?.name ?? '', 'starts']);
   }

@@ -1,19 +1,11 @@
-import type {
-  ConfirmationResult,
-  MutableSentinelState,
-  MutableServerState,
-} from '../../src/programs/agent/connections/drive/transport.js';
+import type { MutableSentinelState, MutableServerState } from '../../src/programs/agent/connections/drive/transport.js';
 import { isEquivalentInfo, isEquivalentView } from '../../src/programs/agent/state/equivalence.js';
 import type { MasterView, MemberAddress } from '../../src/programs/agent/state/observed-state.js';
 import type { SimulatedQuery } from './connection.js';
 import { FULL_PACKET_BYTES } from './packet-filter.js';
 import type { Sentinel } from './sentinel.js';
-import { publish, type SimulatedServer } from './server.js';
+import type { SimulatedServer } from './server.js';
 import { infoOf } from './server-commands.js';
-
-/** The timeout of the agent's `WAIT`. It matches the real agent (connections/server-connections.ts). */
-const WAIT_TIMEOUT_MS = 100;
-const CONFIRM_BYTES = 60;
 
 /**
  * Returns the queries that an agent sends to a server. Their replies update `seen`, the agent's view of that server.
@@ -29,26 +21,6 @@ export function serverQueries(server: SimulatedServer, seen: MutableServerState)
         return isSame && 'same';
       }, FULL_PACKET_BYTES);
     },
-  };
-}
-
-/**
- * Returns the query with which an agent checks how many replicas are receiving the master's writes. It consists of a
- * PUBLISH followed by `WAIT`.
- */
-export function confirmQuery(
-  server: SimulatedServer,
-  minReplicas: number,
-  confirmed: (round: ConfirmationResult) => boolean,
-): SimulatedQuery {
-  return (respond, askedAt) => {
-    publish(server, CONFIRM_BYTES, () => {
-      if (server.role !== 'master' || server.loading) return respond(false);
-      server.feed.wait(server.offset, minReplicas, WAIT_TIMEOUT_MS, (replicas) => {
-        if (replicas < 0) return respond(false);
-        respond(() => confirmed({ askedAt, replicas }) && 'same');
-      });
-    });
   };
 }
 

@@ -119,7 +119,7 @@ function promote(sentinel: SentinelState): void {
   }
   const { name, failoverEpoch, world, now } = sentinel;
   replica.command(() => {
-    if (world.setting.policy.strict) return;
+    if (world.setting.policy.isDurable) return;
     const server = replica.target as SimulatedServer;
     world.promoting(server, name, failoverEpoch);
     world.checks.promotes(server, now);

@@ -134,7 +134,7 @@ export function shutDown(server: SimulatedServer): void {
   check();
 }
 
-/** Handles a Sentinel's `SLAVEOF`, which also disconnects the server's clients. `strict` and `durable` deny it. */
+/** Handles a Sentinel's `SLAVEOF`, which also disconnects the server's clients. `durable` denies it. */
 export function slaveof(server: SimulatedServer, master: SimulatedServer | undefined): void {
-  if (!server.world.setting.policy.strict && server.follow(master)) server.dropClients();
+  if (!server.world.setting.policy.isDurable && server.follow(master)) server.dropClients();
 }

@@ -74,7 +74,7 @@ export class ServerFile {
     this.awaitsRelay = false;
     const { volume, dataset, world } = this.server;
     // In durable, the agent flushes the files before each start.
-    if (volume.aof && world.setting.policy.holdsReplies) volume.aof.synced = volume.aof.written;
+    if (volume.aof && world.setting.policy.isDurable) volume.aof.synced = volume.aof.written;
     if (this.follows && volume.aof === undefined) volume.aof = { written: dataset, synced: dataset, base: 0 };
   }
 

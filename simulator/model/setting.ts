@@ -3,7 +3,7 @@ import type { PodConfig } from '../../src/programs/agent/state/observed-state.js
 import type { Latency } from './network.js';
 import { Random } from './random.js';
 
-export const PROFILE_NAMES = ['strict', 'durable', 'async', 'cache'] as const;
+export const PROFILE_NAMES = ['durable', 'async', 'cache'] as const;
 export type ProfileName = (typeof PROFILE_NAMES)[number];
 
 export const SEVERITIES = ['few', 'many', 'beyond'] as const;
@@ -91,14 +91,12 @@ const FAILOVER_TIMEOUT = 10_000;
 const KEEPS_VOTES_SHARE = 0.05;
 
 const PROFILES = {
-  strict: { downAfter: 3000, minReplicas: 1, maxLag: 2000, fsync: 'always', tiltPeriod: 5000 },
   durable: { downAfter: 3000, minReplicas: 1, maxLag: 2000, fsync: 'always', tiltPeriod: 5000 },
   async: { downAfter: 3000, minReplicas: 1, maxLag: 3000, fsync: 'everysec', tiltPeriod: 5000 },
   cache: { downAfter: 1000, minReplicas: 0, maxLag: 0, fsync: 'none', tiltPeriod: 3000 },
 } as const;
 
 export interface SettingOptions {
-  readonly flowControl?: boolean;
   readonly profile?: ProfileName;
   readonly severity?: FaultSeverity;
   /**
@@ -116,29 +114,29 @@ export interface SettingOptions {
   readonly switchovers?: boolean;
   /** Whether the faults are compressed into a few seconds, and the run ends soon after its recovery. @default false */
   readonly isDense?: boolean;
-  /** Whether the faults are sick disks, bad links and clock steps, in all four profiles. @default false */
+  /** Whether the faults are sick disks, bad links and clock steps, in all profiles. @default false */
   readonly isSick?: boolean;
 }
 
 export function drawSetting(seed: number, options: SettingOptions = {}): Setting {
   const random = new Random(seed, 'setting');
   const drawnProfile = random.pick<ProfileName>(
-    options.isSick ? PROFILE_NAMES : ['strict', 'strict', 'async', 'cache'],
+    options.isSick ? PROFILE_NAMES : ['durable', 'durable', 'async', 'cache'],
   );
   const drawnSeverity = random.pick(['few', 'many', 'many', 'beyond'] as const);
   const shape = random.next();
   const profile = options.profile ?? drawnProfile;
-  const strict = profile === 'strict' || profile === 'durable';
-  const separate = shape >= 0.9 && options.servers === undefined && !strict;
+  const isDurable = profile === 'durable';
+  const separate = shape >= 0.9 && options.servers === undefined && !isDurable;
   const servers = options.servers ?? (separate ? 2 : shape >= 0.75 && shape < 0.9 ? 5 : 3);
   const values = PROFILES[profile];
   const sentinels = separate ? 3 : servers;
-  const strictMinimum = strict ? Math.floor(servers / 2) : 0;
+  const majorityMinimum = isDurable ? Math.floor(servers / 2) : 0;
   const scales = new Random(seed, 'timers');
   const scale = () => (options.scalesTimers ? scales.scaled(0.1, 10) : 1);
   const downAfter = Math.round(values.downAfter * scale());
   const { maxLag } = values;
-  const minReplicas = Math.max(values.minReplicas, strictMinimum);
+  const minReplicas = Math.max(values.minReplicas, majorityMinimum);
   const policy: Policy = {
     downAfter,
     failoverTimeout: FAILOVER_TIMEOUT,
@@ -149,11 +147,7 @@ export function drawSetting(seed: number, options: SettingOptions = {}): Setting
     whenAbandonedAfter: 12_000,
     minReplicas,
     maxLag,
-    // Half of the `async` topologies with sick members choose flow control, so that both variants meet slow links.
-    flowControl:
-      options.flowControl ?? (profile === 'strict' || (profile === 'async' && !!options.isSick && seed % 2 === 0)),
-    strict,
-    holdsReplies: profile === 'durable',
+    isDurable,
     syncsWrites: values.fsync === 'always',
     detectNodeLoss: profile === 'durable',
     switchOverOnSlowDisk: true,

@@ -297,9 +297,9 @@ function stopAll(schedule: FaultSchedule, master: number, { lasts, chance }: Fau
   const isGraceful = chance < 0.4;
   const random = detailsOf(chance, 'stop-all');
   const draw = random.next();
-  // If the master's data is lost, an operator may have to choose the next master. With `strict`, it is unknown which
+  // If the master's data is lost, an operator may have to choose the next master. With `durable`, it is unknown which
   // server has every confirmed write. With two servers, the remaining one is not a majority.
-  const needsOperator = setting.policy.strict || setting.servers === 2;
+  const needsOperator = setting.policy.isDurable || setting.servers === 2;
   for (const pod of pods) {
     const awayMs = 500 + random.between(0, Math.min(lasts, 6000));
     const isMaster = pod.host === master && pod.server !== undefined;

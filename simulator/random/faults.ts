@@ -146,7 +146,7 @@ function failuresOf({ policy }: Setting): FaultKind[] {
   return kindsOf({
     ...FAILURES,
     ...(policy.detectNodeLoss && FALSE_NODE_LOSSES),
-    ...(policy.holdsReplies && GATEWAY_FAULTS),
+    ...(policy.isDurable && GATEWAY_FAULTS),
   });
 }
 
@@ -222,7 +222,7 @@ function drawSickFaults({ seed, severity, servers, policy }: Setting, only?: rea
   for (let index = 0; index < more; index++)
     faults.push(draw(random.chance(0.4) ? sicknesses : COMPLICATIONS, first.at + random.between(0, first.lasts)));
   // Without the other agents, only the Sentinels can replace a sick master.
-  if (more > 0 && !policy.strict && random.chance(0.2)) faults.push({ ...first, kind: 'hang-other-agents' });
+  if (more > 0 && !policy.isDurable && random.chance(0.2)) faults.push({ ...first, kind: 'hang-other-agents' });
   return faults.sort((one, other) => one.at - other.at);
 }
 
@@ -260,7 +260,7 @@ function drawSwitchovers({ seed, isDense }: Setting, faults: readonly Fault[]): 
 /** Generates an operator's command shortly before or after a third of the faults. */
 function drawCommands({ seed, servers, profile }: Setting, faults: readonly Fault[]): Fault[] {
   const random = new Random(seed, 'commands');
-  // In the other profiles, CLIENT UNPAUSE lifts the fence, so the split brain that follows is the operator's choice.
+  // In the other profiles, CLIENT UNPAUSE ends a switchover's pause, so the loss that follows is the operator's choice.
   const kinds = kindsOf(OPERATOR_COMMANDS).filter((kind) => kind !== 'unpause' || profile === 'durable');
   return faults
     .filter(() => random.chance(1 / 3))

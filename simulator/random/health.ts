@@ -13,7 +13,7 @@ export function findHealthProblem(world: World, victims: Victims): string {
   if (masters.length !== 1) return `${masters.length} masters`;
   const master = masters[0] as SimulatedServer;
   for (const pod of world.pods) {
-    const awaitsLostPod = world.setting.policy.strict && victims.lost.size > 0 && pod.server && !pod.volume.record;
+    const awaitsLostPod = world.setting.policy.isDurable && victims.lost.size > 0 && pod.server && !pod.volume.record;
     if (victims.lost.has(pod.host) || awaitsLostPod) continue;
     if (!victims.isHealthy(pod.host)) return `pod-${pod.name} is not healthy`;
     const { server, sentinel } = pod;

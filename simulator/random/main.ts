@@ -14,7 +14,7 @@ export interface Arguments extends SettingOptions {
 }
 
 const USAGE =
-  'usage: npm run simulate -- [--seeds N|A..B] [--profile strict|durable|async|cache] [--severity few|many|beyond] [--scale-timers] [--dense] [--sick] [--receive] [--hostile] [--switchovers] [--explain SEED] [--workers N]';
+  'usage: npm run simulate -- [--seeds N|A..B] [--profile durable|async|cache] [--severity few|many|beyond] [--scale-timers] [--dense] [--sick] [--receive] [--hostile] [--switchovers] [--explain SEED] [--workers N]';
 
 /**
  * Parses the command line of `npm run simulate`.

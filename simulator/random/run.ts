@@ -9,7 +9,7 @@ import { FAULT_EFFECTS } from './effects.js';
 import { describeFault, drawFaults, FAULTS_END, type Fault, type FaultKind, losesNothing } from './faults.js';
 import { findHealthProblem, findOutdatedCredentials, findStaleVotes } from './health.js';
 import { FaultSchedule } from './schedule.js';
-import { checkLossBound, watchProgress } from './sick-checks.js';
+import { watchProgress } from './sick-checks.js';
 
 /** The minimum simulated duration of a run, in milliseconds. */
 const MIN_DURATION_MS = 60_000;
@@ -209,7 +209,7 @@ function checkLoss(world: World, schedule: FaultSchedule, faults: readonly Fault
   const { severity, policy } = setting;
   const master = world.newestMaster(schedule.victims.lost);
   // A sealed master serves no client. While the topology waits, some server must still be able to supply every write.
-  if (policy.strict && master?.admittedEpoch === undefined) {
+  if (policy.isDurable && master?.admittedEpoch === undefined) {
     const [fewest] = copiesOf(world)
       .map((dataset) => ledger.missing(dataset))
       .sort((one, other) => one.confirmed.length - other.confirmed.length);
@@ -218,13 +218,12 @@ function checkLoss(world: World, schedule: FaultSchedule, faults: readonly Fault
   }
   if (!master) return 0;
   const missing = ledger.missing(master.dataset);
-  if (policy.strict) checks.lost(missing.confirmed);
-  if (setting.isSick && severity !== 'beyond') checkLossBound(world, missing.acknowledged);
+  if (policy.isDurable) checks.lost(missing.confirmed);
   // Without persistence, severity `beyond` can stop every server that holds the data.
   const keepsData = world.engine.fsync !== 'none' || severity !== 'beyond';
   if (keepsData && losesNothing(setting, faults)) checks.lost(missing.acknowledged, 'a planned stop lost a write');
-  // Only `strict` keeps the latest writes through a full outage.
-  const isOutageLossy = !policy.strict && schedule.counts.has('stop-all');
+  // Only `durable` keeps the latest writes through a full outage.
+  const isOutageLossy = !policy.isDurable && schedule.counts.has('stop-all');
   if (severity !== 'beyond' && !isOutageLossy) world.receivingChecks?.checkLoad(master);
   return missing.acknowledged.length;
 }

@@ -1,6 +1,5 @@
 // The checks for schedules with sick members. They use the simulation's actual state, never the agents' view of it.
 
-import type { Branch } from '../model/history.js';
 import type { SimulatedPod } from '../model/pod.js';
 import type { SimulatedServer } from '../model/server.js';
 import type { World } from '../model/world.js';
@@ -9,8 +8,6 @@ import type { FaultSchedule } from './schedule.js';
 /** How soon a healthy majority must acknowledge a write. */
 const PROGRESS_WITHIN_MS = 10_000;
 const SAMPLE_INTERVAL_MS = 100;
-/** The time by which the lost writes may exceed `maxLag`, according to docs/guarantees.md. */
-const LOSS_MARGIN_MS = 2000;
 
 /**
  * Checks that writes resume while a fault lasts, if the healthy pods are a majority and include an electable server.
@@ -77,26 +74,5 @@ function stoppedMaster(world: World, before: StoppedMaster | undefined): Stopped
 function isElectable({ setting, ledger }: World, server: SimulatedServer, stopped?: StoppedMaster): boolean {
   if (!server.alive || !server.hasSynced) return false;
   if (stopped && setting.profile !== 'durable' && server.offset < stopped.offset) return false;
-  return !setting.policy.strict || ledger.missing(server.dataset).confirmed.length === 0;
-}
-
-/**
- * Checks that no master has lost more than `maxLag` + 2 s of writes. That bound needs flow control or the relay.
- * @param lost the numbers of the acknowledged writes that the last master lacks
- */
-export function checkLossBound(world: World, lost: readonly number[]): void {
-  const { flowControl, holdsReplies, maxLag } = world.setting.policy;
-  if (!flowControl && !holdsReplies) return;
-  const firstLostAt = new Map<Branch | undefined, number>();
-  const entries = lost.flatMap((write) => world.ledger.entries[write] ?? []);
-  entries.sort((one, other) => one.acceptedAt - other.acceptedAt);
-  for (const { branch, acceptedAt } of entries) if (!firstLostAt.has(branch)) firstLostAt.set(branch, acceptedAt);
-  for (const { branch, acceptedAt, by } of entries.reverse()) {
-    const from = firstLostAt.get(branch) ?? acceptedAt;
-    if (acceptedAt - from <= maxLag + LOSS_MARGIN_MS) continue;
-    world.violated(
-      'more writes are lost than the profile allows',
-      `${by?.name} accepted them from ${Math.round(from)} to ${Math.round(acceptedAt)} ms`,
-    );
-  }
+  return !setting.policy.isDurable || ledger.missing(server.dataset).confirmed.length === 0;
 }

@@ -65,7 +65,7 @@ export class Victims {
   }
 
   /**
-   * Whether the pod's data may be destroyed. `strict` and `durable` promise to survive one lost volume, so the previous one
+   * Whether the pod's data may be destroyed. `durable` promises to survive one lost volume, so the previous one
    * must first have received a full sync. If so, records the loss.
    */
   mayLoseData(host: number): boolean {
@@ -74,7 +74,7 @@ export class Victims {
     const isRestored =
       !volume ||
       (volume.aof !== undefined && !volume.damaged && !volume.facts.has('incomplete') && volume.aof !== this.destroyed);
-    if (setting.policy.strict && host !== this.emptied && !isRestored) return false;
+    if (setting.policy.isDurable && host !== this.emptied && !isRestored) return false;
     this.emptied = host;
     this.destroyed = pods[host]?.volume.aof;
     return true;

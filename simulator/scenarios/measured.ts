@@ -31,7 +31,6 @@ const BUNDLED = record as unknown as Medians;
  * these values still match the profiles.
  */
 export const MEASURED_TOPOLOGIES: Readonly<Record<Profile, Partial<Shape>>> = {
-  strict: { servers: 3, separateSentinels: 0, downAfter: 3000, minReplicas: 1, maxLag: 2000, fsync: 'always' },
   durable: { servers: 3, separateSentinels: 0, downAfter: 3000, minReplicas: 1, maxLag: 2000, fsync: 'always' },
   async: { servers: 3, separateSentinels: 0, downAfter: 3000, minReplicas: 1, maxLag: 3000, fsync: 'everysec' },
   cache: { servers: 3, separateSentinels: 0, downAfter: 1000, minReplicas: 0, maxLag: 0, fsync: 'none' },

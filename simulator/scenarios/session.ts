@@ -113,7 +113,7 @@ export class InteractiveSession {
   }
 }
 
-function shapeOfUrlState({ profile = 'strict', yaml, nodes, zones }: UrlState): Shape {
+function shapeOfUrlState({ profile = 'durable', yaml, nodes, zones }: UrlState): Shape {
   const { settings } = parseTopology(FILE, yaml ?? `name: ${profile}\nprofile: ${profile}\n`);
   return shapeOf(settings, { nodes, zones });
 }

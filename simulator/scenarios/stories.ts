@@ -49,27 +49,6 @@ export const STORIES: readonly Story[] = [
     },
   ]),
   story(
-    'strict',
-    'A partition in strict: the master is fenced',
-    { profile: 'strict', acts: [{ at: 9000, act: CUT_OFF }] },
-    [
-      { at: 8500, text: 'The same partition, with the strict profile.' },
-      {
-        at: 9000,
-        text: "Twice per second, the master's agent checks that the replicas confirm writes, and that a majority of the Sentinels replies.",
-      },
-      {
-        at: 10_000,
-        text: 'The agent reaches neither the replicas nor a majority of the Sentinels, so it pauses writes within about a second. Fewer writes are acknowledged, so fewer can be lost. In exchange, the isolated client gets no replies.',
-      },
-      {
-        at: 12_800,
-        text: 'A replica is promoted. At no point did two servers accept writes at once, and no write that WAIT confirmed is lost.',
-      },
-      { at: 39_000, text: 'The partition heals, and the old master becomes a replica.' },
-    ],
-  ),
-  story(
     'durable',
     'A partition in durable: nothing is lost',
     { profile: 'durable', acts: [{ at: 9000, act: CUT_OFF }] },

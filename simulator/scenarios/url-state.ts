@@ -27,7 +27,7 @@ export interface UrlState {
 /** The time by which a new topology is healthy, in milliseconds. */
 export const HEALTHY_AT_MS = 8000;
 export const DEFAULT_URL_STATE: UrlState = {
-  profile: 'strict',
+  profile: 'durable',
   seed: 1,
   rate: 200,
   confirmed: false,

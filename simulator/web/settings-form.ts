@@ -19,7 +19,7 @@ export class SettingsForm {
     id: 'yaml',
     rows: 8,
     spellcheck: 'false',
-    placeholder: 'profile: strict\nservers: 5\nfailover: { downAfter: 2s }',
+    placeholder: 'profile: async\nservers: 5\nfailover: { downAfter: 2s }',
   });
 
   constructor(private readonly begin: (urlState: UrlState) => void) {
@@ -48,7 +48,7 @@ export class SettingsForm {
   }
 
   show({ profile, seed, rate, zones, nodes, confirmed, yaml }: UrlState): void {
-    this.profile.value = profile ?? 'strict';
+    this.profile.value = profile ?? 'durable';
     this.seed.value = String(seed);
     this.rate.value = String(rate);
     this.zones.value = zones === undefined ? '' : String(zones);

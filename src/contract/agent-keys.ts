@@ -15,8 +15,5 @@ export const RESERVED_PREFIX = 'redis-sentinel:';
  */
 export const MARK_KEY = `${RESERVED_PREFIX}agent:mark`;
 
-/**
- * The channel on which an agent publishes a message before it sends `WAIT`. The reply to `WAIT` is then the number of
- * replicas that have received that message from the master.
- */
+/** The channel of the relay's empty messages. `WAIT` after such a message counts only the replicas that have received it. */
 export const CONFIRM_CHANNEL = `${RESERVED_PREFIX}agent:confirm`;

@@ -27,8 +27,6 @@ export interface AgentStatus {
   readonly incarnation?: IncarnationStatus;
   /** Whether this pod's agent has the command `agent.cjs connect`, which tests connections through Services. */
   readonly canTestConnections?: boolean;
-  /** Whether the agent has paused writes because this master is isolated from the rest of the topology. */
-  readonly fenced?: boolean;
   /** The lag of each other server, if this pod's server is the master. */
   readonly replicaLags?: readonly ReplicaLag[];
   readonly isSwitchingOver?: boolean;

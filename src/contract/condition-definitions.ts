@@ -15,7 +15,7 @@ export interface ConditionDefinition {
   /** How long the condition must be true before its alert fires. */
   readonly forSeconds: number;
   /** The feature without which the condition cannot be true. The alert is then omitted. */
-  readonly requires?: 'strict' | 'hasVolumes' | 'appendOnly' | 'snapshots' | 'tls' | 'keepsKeys';
+  readonly requires?: 'hasVolumes' | 'appendOnly' | 'snapshots' | 'tls' | 'keepsKeys';
   /** The symptoms that `status` hides: later conditions of the table, or `ConnectionFails` for its connection tests. */
   readonly causes?: readonly string[];
   /** Whether the failure of any pod can cause the condition. `status` then reports only that failure. */
@@ -145,17 +145,6 @@ const DEFINITIONS: Record<ConditionType, ConditionDefinition> = {
       'The last snapshot of a server failed. Without an append-only file, a master rejects writes with MISCONF until a snapshot succeeds.',
     fix: 'Look for a disk error or a failed fork: kubectl logs POD -c redis --tail=20',
   },
-  Fenced: {
-    severity: 'critical',
-    finding: 'error',
-    blocksWrites: true,
-    forSeconds: 60,
-    requires: 'strict',
-    summary: 'is an isolated master, and has paused writes',
-    description:
-      'The master can reach neither enough replicas nor a majority of the Sentinels, so it has paused writes. If a majority of the Sentinels can reach each other, they elect a new master.',
-    fix: 'Repair the network between the pods.',
-  },
   WritesRefused: {
     severity: 'critical',
     finding: 'error',
@@ -165,15 +154,6 @@ const DEFINITIONS: Record<ConditionType, ConditionDefinition> = {
     description:
       'The master refuses writes, for example because too few replicas are in sync, its disk fails, or a script or CLIENT PAUSE blocks it.',
     fix: 'For NOREPLICAS, bring the replicas back. Otherwise stop the client or repair the disk that blocks the master. For details, run cdkrs diagnose',
-  },
-  WritesThrottled: {
-    severity: 'warning',
-    finding: 'warning',
-    forSeconds: 300,
-    summary: 'is a master that slows its writers',
-    description:
-      'Clients write faster than the replicas can follow, so the master pauses writes. That keeps the loss in a failover within maxLag.',
-    fix: "Write less, or check the master's network and the replicas' disks and CPU. To accept more lag instead, set writeSafety.flowControl to false.",
   },
   ReplicaLagging: {
     severity: 'warning',

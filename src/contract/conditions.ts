@@ -32,13 +32,11 @@ export interface PodFacts {
     /** Why the agent's test write on a new connection failed. */
     readonly refusal?: WriteRefusal;
   };
-  readonly isFenced?: boolean;
   /** The state of the other pods, if the pod's server is a master. */
   readonly replication?: {
     /** The replicas whose lag has exceeded `limitMs`. */
     readonly lagging: readonly ReplicaLag[];
     readonly limitMs: number;
-    readonly isThrottled?: boolean;
     /** The connected replicas whose agents are unreachable, such as `servers 1 and 2`. */
     readonly serversWithoutAgent?: string;
     readonly failoverObstacle?: Omit<Condition, 'type'>;
@@ -202,10 +200,6 @@ const CONDITIONS = {
   },
   SnapshotsFail: ({ workload }) =>
     workload?.hasSnapshotFailed ? { reason: 'SaveFailed', message: 'The last snapshot failed.' } : undefined,
-  Fenced({ isFenced }) {
-    const message = 'Writes are paused, because the master cannot reach its replicas or the Sentinels.';
-    return isFenced ? { reason: 'Isolated', message } : undefined;
-  },
   WritesRefused({ master }) {
     if (!master) return undefined;
     const { replicasInSync, minReplicas, refusal } = master;
@@ -216,10 +210,6 @@ const CONDITIONS = {
     // These two refusals have their own conditions.
     if (!refusal || refusal.reason === 'OOM' || refusal.reason === 'MaxClients') return undefined;
     return { reason: refusal.reason, message: `A test write to the master failed: ${refusal.message}` };
-  },
-  WritesThrottled({ replication }) {
-    const message = 'The master slows its writers with pauses, because its replicas cannot keep up.';
-    return replication?.isThrottled ? { reason: 'SlowReplicas', message } : undefined;
   },
   ReplicaLagging({ replication }) {
     if (!replication?.lagging.length) return undefined;

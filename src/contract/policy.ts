@@ -24,15 +24,11 @@ export interface Policy {
   /** The value of `min-replicas-to-write`. */
   readonly minReplicas: number;
   readonly maxLag: number;
-  /** Whether the master pauses its writers to keep the lag of `minReplicas` replicas within `maxLag`. */
-  readonly flowControl: boolean;
   /**
-   * Whether only a server that provably has every confirmed write may become master. If so, neither Sentinels nor clients
-   * may change a server's role. See docs/protocol.md.
+   * Whether the profile is `durable`. Then the gateway delays each reply until a majority of the servers has the data on
+   * disk, and only the agents change a server's role. See docs/protocol.md.
    */
-  readonly strict: boolean;
-  /** Whether the gateway delays each reply until a majority of the servers has the data on disk, as in `durable`. */
-  readonly holdsReplies: boolean;
+  readonly isDurable: boolean;
   /** Whether the servers call fsync before each reply and each confirmation. */
   readonly syncsWrites: boolean;
   /** Whether the loss of the master's node is detected within a second, instead of after `downAfter`. Only in `durable`. */
@@ -66,9 +62,7 @@ const POLICY_VARIABLES: { readonly [Key in keyof Policy]: PolicyVariable<Policy[
     read: (from) => from.number('MIN_REPLICAS', 0, MAX_MEMBERS),
   },
   maxLag: time('MAX_LAG', 1000),
-  flowControl: yesNo('FLOW_CONTROL'),
-  strict: yesNo('STRICT'),
-  holdsReplies: yesNo('HOLDS_REPLIES'),
+  isDurable: yesNo('HOLDS_REPLIES'),
   syncsWrites: yesNo('SYNCS_WRITES'),
   detectNodeLoss: yesNo('DETECT_NODE_LOSS'),
   switchOverOnSlowDisk: yesNo('SWITCH_OVER_ON_SLOW_DISK'),

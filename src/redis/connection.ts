@@ -53,8 +53,6 @@ interface Pending {
 const CONFIRMATIONS = ['subscribe', 'psubscribe', 'ssubscribe'];
 const MESSAGES = ['message', 'pmessage', 'smessage'];
 
-const SKIP_REPLY = ['CLIENT', 'REPLY', 'SKIP'];
-
 const CONNECT_TIMEOUT_MS = 1000;
 const MAX_PENDING = 10_000;
 
@@ -148,9 +146,8 @@ export class Connection {
    * Sends a command and resolves with its outcome. A timeout does not close the connection, and the command may still
    * run.
    * @param timeoutMs how long to wait for the reply. If omitted, there is no timeout.
-   * @param noReplyCommand a command to send first, with its reply suppressed by `CLIENT REPLY SKIP`
    */
-  send(args: readonly Argument[], timeoutMs?: number, noReplyCommand?: readonly string[]): Promise<Outcome> {
+  send(args: readonly Argument[], timeoutMs?: number): Promise<Outcome> {
     if (this.ended) return Promise.resolve(this.ended);
     const oldest = this.pending[this.replied];
     const count = this.pending.length - this.replied;
@@ -158,7 +155,6 @@ export class Connection {
       const afterMs = performance.now() - oldest.sentAt;
       return Promise.resolve({ kind: 'silent', afterMs, message: `${count} commands without a reply` });
     }
-    if (noReplyCommand) this.outbox.push(SKIP_REPLY, noReplyCommand);
     return new Promise((settle) => this.enqueue(args, settle, timeoutMs));
   }
 

@@ -47,7 +47,7 @@ const neverRecordsThePromotion = withOrders((orders) =>
   orders.filter((order) => order.do !== 'save-incarnation' || order.record.phase !== 'active'),
 );
 
-const choice = { receives: true, profile: 'strict', severity: 'many', servers: 3 } as const;
+const choice = { receives: true, profile: 'durable', severity: 'many', servers: 3 } as const;
 
 /** The rules of the receiving phase, each removed in turn. */
 export const RECEIVING_SABOTAGES: readonly Sabotage[] = [

@@ -7,7 +7,7 @@ const SEEDS = Array.from({ length: 5 }, (_, index) => index + 1);
 it('Sentinel messages and pings in the replication stream do not overtake writes that wait for fsync', () => {
   for (const seed of SEEDS) {
     // Writes come almost as fast as the disk syncs, so one is nearly always waiting for fsync.
-    const topology = SimulatedTopology.healthy(seed, { profile: 'strict' }, { fsyncMs: 5, writeEveryMs: 6 });
+    const topology = SimulatedTopology.healthy(seed, { profile: 'durable' }, { fsyncMs: 5, writeEveryMs: 6 });
     // The simulation throws if a replica is sent the same offset twice.
     topology.run(20_000);
     expect(topology.violations).toEqual([]);

@@ -164,10 +164,9 @@ const RELEASE = [
     env: { CLUSTER_LONG: 'yes' },
     steps: [vitest('--mode=cluster', shard)],
   })),
-  faultCatalogue('async', 'valkey'),
-  { ...faultCatalogue('async', 'redis'), name: 'faults-async-redis' },
-  faultCatalogue('strict', 'redis'),
   faultCatalogue('durable', 'redis'),
+  { ...faultCatalogue('durable', 'valkey'), name: 'faults-durable-valkey' },
+  faultCatalogue('async', 'valkey'),
   faultCatalogue('cache', 'redis'),
   {
     name: 'faults-sabotage',

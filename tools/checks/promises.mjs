@@ -16,7 +16,7 @@ export const PROMISES = [
   {
     promise: 'A hung master is replaced',
     file: 'test/integration/topology/hang.test.ts',
-    name: 'kills a hung strict master before the failover',
+    name: 'replaces a hung master',
   },
   {
     promise: 'An empty master cannot wipe its replicas',
@@ -40,8 +40,8 @@ export const PROMISES = [
   },
   {
     promise: 'Split-brain protection',
-    file: 'test/integration/topology/fence.test.ts',
-    name: 'fences an isolated strict master',
+    file: 'test/integration/topology/isolated-master.test.ts',
+    name: 'an isolated master acknowledges no write',
   },
   {
     promise: 'The data survives a full outage',
@@ -51,7 +51,7 @@ export const PROMISES = [
   {
     promise: 'An uncertain election waits for a manual promotion',
     file: 'test/integration/topology/uncertain.test.ts',
-    name: 'strict waits for a manual promotion',
+    name: 'durable waits for a manual promotion',
   },
   {
     promise: 'Valkey, and the verification Job',

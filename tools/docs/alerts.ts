@@ -12,7 +12,6 @@ const EVERYTHING: MonitoredTopology = {
   sentinels: 3,
   pods: 3,
   downAfter: 3,
-  strict: true,
   hasVolumes: true,
   appendOnly: true,
   snapshots: true,

@@ -1,7 +1,10 @@
 import type { CommandDescriptions } from '../../src/cli/commands/subcommand.js';
 
 const PROGRAM = 'cdk8s-redis-sentinel';
+const CLUSTER_OPTIONS = ['--namespace', '--context'];
 const MARKED = /<!-- commands -->[\s\S]*?<!-- end -->/;
+
+type Option = CommandDescriptions['commonOptions'][number];
 
 /** Returns the page with its command reference regenerated. */
 export function withCommands(page: string, described: CommandDescriptions): string {
@@ -10,6 +13,10 @@ export function withCommands(page: string, described: CommandDescriptions): stri
 }
 
 function commandsText({ commands, commonOptions, exit }: CommandDescriptions): string {
+  const cluster =
+    commands.find(({ name }) => name === 'status')?.options.filter(({ name }) => CLUSTER_OPTIONS.includes(name)) ?? [];
+  const isCluster = (option: Option) =>
+    cluster.some((one) => one.name === option.name && one.meaning === option.meaning);
   return [
     table(
       ['command', 'what it does'],
@@ -17,6 +24,8 @@ function commandsText({ commands, commonOptions, exit }: CommandDescriptions): s
     ),
     'Every command takes:',
     optionTable(commonOptions),
+    'The commands that use the cluster also take:',
+    optionTable(cluster),
     table(
       ['exit status', 'meaning'],
       exit.map(({ status, meaning }) => [String(status), meaning]),
@@ -25,7 +34,7 @@ function commandsText({ commands, commonOptions, exit }: CommandDescriptions): s
       `### ${name}`,
       fence('text', [[PROGRAM, name, usage].filter((part) => part !== '').join(' ')]),
       ...notes,
-      ...(options.length > 0 ? [optionTable(options)] : []),
+      ...(options.every(isCluster) ? [] : [optionTable(options.filter((option) => !isCluster(option)))]),
       ...(examples.length > 0
         ? [
             fence(
@@ -38,7 +47,7 @@ function commandsText({ commands, commonOptions, exit }: CommandDescriptions): s
   ].join('\n\n');
 }
 
-function optionTable(options: CommandDescriptions['commonOptions']): string {
+function optionTable(options: readonly Option[]): string {
   const rows = options.map(({ name, short, value, meaning }) => {
     const spelled = [...(short ? [short] : []), `${name}${value ? ` ${value}` : ''}`];
     return [spelled.map((each) => `\`${each}\``).join(', '), meaning];

@@ -32,8 +32,8 @@ function byClient(trials: readonly Trial[]): string {
   const lostWith = (profile: string, name: string) =>
     lostOf(clientsOf(trials.filter((trial) => trial.profile === profile)).filter(({ client }) => client === name));
   const names = [...new Set(clientsOf(trials).map(({ client }) => client))];
-  const rows = names.map((name) => [name, lostWith('durable', name), lostWith('strict', name)]);
-  return table(['Client', 'Lost with `durable`', 'Lost with `strict`'], rows);
+  const rows = names.map((name) => [name, lostWith('durable', name)]);
+  return table(['Client', 'Lost with `durable`'], rows);
 }
 
 function byFault(trials: readonly Trial[]): string {

@@ -25,11 +25,19 @@ if (app.logger.hasErrors() || app.logger.hasWarnings()) process.exitCode = 1;
 const folder = mkdtempSync(join(tmpdir(), 'api-reference-'));
 try {
   await app.outputs.writeOutput({ name: 'markdown', path: folder }, project);
-  const page = `${readFileSync(join(root, 'tools/docs/api-intro.md'), 'utf8')}\n${readFileSync(join(folder, 'README.md'), 'utf8')}`;
+  const page = `${readFileSync(join(root, 'tools/docs/api-intro.md'), 'utf8')}\n${withoutRepeats(readFileSync(join(folder, 'README.md'), 'utf8'))}`;
   if (process.argv.includes('--print')) process.stdout.write(page);
   else writeFileSync(join(root, 'docs/api.md'), page);
 } finally {
   rmSync(folder, { recursive: true });
+}
+
+/** Removes the sections that only repeat a signature: parameters without descriptions, and a bare return type. */
+function withoutRepeats(page) {
+  return page
+    .replaceAll(/^#+ Parameters\n\n\| Parameter \| Type \|\n(\|.*\n)+\n/gm, '')
+    .replaceAll(/^#+ Returns\n\n.*\n\n(?=#|<a|\*\*\*)/gm, '')
+    .replaceAll(/^#+ Get Signature\n\n/gm, '');
 }
 
 /** Makes the reference list inherited props directly on each interface, because the base interfaces are not public. */

@@ -8,11 +8,11 @@ import { Topology } from '../../src/constructs/topology/settings.js';
 const MARKED = /<!-- simulated -->[\s\S]*?<!-- end -->/;
 
 /**
- * The simulation job for bench/records/simulated-and-measured.md: each fault in the strict, async and cache profiles, with 11
+ * The simulation job for bench/records/simulated-and-measured.md: each fault in the durable, async and cache profiles, with 11
  * seeds.
  */
 export function jobOfPage(faults: readonly string[] = CATALOGUE.map(({ name }) => name)): SimulationJob {
-  const shapes = Object.entries({ strict: Profile.STRICT, async: Profile.ASYNC, cache: Profile.CACHE }).map(
+  const shapes = Object.entries({ durable: Profile.DURABLE, async: Profile.ASYNC, cache: Profile.CACHE }).map(
     ([name, profile]) => {
       const { settings } = Topology.resolve({ name, profile });
       if (!settings) throw new Error(`the profile ${name} is invalid`);

@@ -72,7 +72,6 @@ const AGENT_ORDER = [
   'requirements',
   'health',
   'replication',
-  'fencing',
   'sentinel',
   'receiving',
   'election',

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
-import { filled } from '../../../test/e2e/faults/report.js';
 import { read } from '../../../test/repository/docs/support/pages.js';
 import { readRecord } from '../record.js';
-import { differencesIn, reasonFor, type WorkloadTrial, workloadTables } from './table.js';
+import { differencesIn, reasonFor, type WorkloadTrial, workloadPages, workloadTables } from './table.js';
 
 function trial(system: string, changes: Partial<WorkloadTrial> = {}): WorkloadTrial {
   const conditions = { commit: 'a', platform: 'Redis', date: 'today', loadAverage: 1 };
@@ -10,9 +9,8 @@ function trial(system: string, changes: Partial<WorkloadTrial> = {}): WorkloadTr
   return { part: 'burst', system, ...conditions, ...figures, ...changes };
 }
 
-it('the page shows the record (`node bench/run.mjs bench/compare --keep --trials 0` updates it)', () => {
-  const page = read('docs/comparison.md');
-  expect(page).toBe(filled(page, 'ordinary-days', workloadTables(readRecord('ordinary-days'))));
+it('the pages show the record (`node bench/run.mjs bench/compare --keep --trials 0` updates them)', () => {
+  for (const [page, text] of workloadPages(readRecord('ordinary-days'), read)) expect(read(page)).toBe(text);
 });
 
 it.each<[Partial<WorkloadTrial>, string[]]>([
@@ -33,7 +31,7 @@ it.each<[Partial<WorkloadTrial>, string[]]>([
   [{ errors: ['disconnected', 'lost job', 'repeated write'] }, ['`disconnected`', '`lost job`', '`repeated write`']],
   [{ restarts: 2, masterChanges: 2 }, ['more restarts', 'more changes of master']],
 ])('durable with %j differs from plain Sentinel in %j', (changes, expected) => {
-  const differences = differencesIn([trial('plain strict'), trial('durable', changes)]);
+  const differences = differencesIn([trial('plain durable'), trial('durable', changes)]);
   expect(differences.flatMap(({ counts, pauses }) => [...counts, ...pauses])).toEqual(expected);
 });
 

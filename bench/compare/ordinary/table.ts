@@ -1,4 +1,5 @@
 import { markdownTable } from '../../../test/e2e/cluster/support/figures.js';
+import { filled } from '../../../test/e2e/faults/report.js';
 import type { TrialConditions } from '../record.js';
 import { plainRivalOf } from '../systems.js';
 import { conditionsOf, titleOf } from '../tables.js';
@@ -12,7 +13,7 @@ type Trials = readonly WorkloadTrial[];
 
 /** The profiles that must never be worse than plain Sentinel. */
 export const JUDGED_PROFILES = ['durable', 'async', 'cache'];
-const SYSTEMS = ['strict', 'durable', 'async', 'cache'].flatMap((name) => [`plain ${name}`, `baseline ${name}`, name]);
+const SYSTEMS = JUDGED_PROFILES.flatMap((name) => [`plain ${name}`, `baseline ${name}`, name]);
 /** How much longer than plain Sentinel's a pause may be. */
 const TOLERATED_PAUSE_MS = 1000;
 
@@ -56,6 +57,15 @@ export function reasonFor({ workload, counts, pauses }: Difference): string | un
   return [...counts, ...pauses].every((part) => pattern?.test(part)) ? reason : undefined;
 }
 
+/** Returns the text of the pages that show the record, by path. */
+export function workloadPages(trials: Trials, read: (page: string) => string): Map<string, string> {
+  const sections = {
+    'bench/records/ordinary-days.md': workloadTables(trials),
+    'docs/comparison.md': verdictOf(trials),
+  };
+  return new Map(Object.entries(sections).map(([page, text]) => [page, filled(read(page), 'ordinary-days', text)]));
+}
+
 /** Returns the conditions of the trials, the worst figures of each workload and system, and the differences. */
 export function workloadTables(trials: Trials): string {
   if (trials.length === 0) return 'No workload has been run.';
@@ -64,18 +74,19 @@ export function workloadTables(trials: Trials): string {
     `\`${name}\`: ${title}`,
     ...systems.map((system) => cellOf(worstOf(trials, name, system))),
   ]);
+  const table = markdownTable(['Workload', ...systems.map(titleOf)], rows).join('\n');
+  return [conditionsOf(trials), table, verdictOf(trials)].join('\n\n');
+}
+
+function verdictOf(trials: Trials): string {
   const differences = differencesIn(trials).map((difference) => {
     const { workload, profile, counts, pauses } = difference;
     const reason = reasonFor(difference) ?? '**This difference is not intended.**';
     return `- \`${profile}\` in \`${workload}\`: ${[...counts, ...pauses].join(', ')}. ${reason}`;
   });
-  return [
-    conditionsOf(trials),
-    markdownTable(['Workload', ...systems.map(titleOf)], rows).join('\n'),
-    differences.length > 0
-      ? ['These results are worse than those of plain Sentinel:\n', ...differences].join('\n')
-      : 'In these trials, `durable`, `async` and `cache` were never worse than plain Sentinel.',
-  ].join('\n\n');
+  return differences.length > 0
+    ? ['These results are worse than those of plain Sentinel:\n', ...differences].join('\n')
+    : 'In these trials, `durable`, `async` and `cache` were never worse than plain Sentinel.';
 }
 
 function worstOf(trials: Trials, workload: string, name: string) {

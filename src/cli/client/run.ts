@@ -43,7 +43,6 @@ function environmentText(facts: ClientFacts, prefix: string, user?: string): str
       ? [`# outside the namespace ${facts.namespace}, mount copies of these keys`]
       : []),
     `# label the pods ${labels.join(', ')}`,
-    ...(facts.waitReplicas > 0 ? [`# after a write that must not be lost: WAIT ${facts.waitReplicas}`] : []),
     ...Object.entries(variables).map(([name, value]) => `${name}=${value}`),
   ].join('\n');
 }

@@ -90,19 +90,6 @@ export const CLIENTS: readonly DiffRule[] = [
   },
   {
     area: 'clients',
-    field: 'agent MIN_REPLICAS',
-    read: (topology) =>
-      topology.profile === 'strict' && !topology.isDurable ? topology.setting('MIN_REPLICAS') : undefined,
-    describe: ifBoth((to, from) => ({
-      message: `A write that must not be lost now needs \`WAIT ${to}\` instead of \`WAIT ${from}\``,
-      overlap: {
-        message: 'The guarantee is weaker during the rollout',
-        advice: `Use \`WAIT ${Math.max(Number(to), Number(from))}\` from before the change until after it. See docs/guarantees.md#the-promise-of-strict`,
-      },
-    })),
-  },
-  {
-    area: 'clients',
     field: 'gateway EXTERNAL_HOST, EXTERNAL_FIRST_PORT',
     read: externalAddress,
     describe: (to, from) => {

@@ -47,20 +47,15 @@ const GUARANTEES: readonly DiffRule[] = [
       };
     }),
   },
-  lossRule('agent STRICT, GATEWAY_PORT', 'A failure of the master', masterFailureLoss),
+  lossRule('agent HOLDS_REPLIES', 'A failure of the master', () => 'the writes that are not replicated yet'),
   lossRule('agent MIN_REPLICAS, MAX_LAG', 'A partition that isolates the master', isolationLoss),
   lossRule('redis.conf appendonly, appendfsync, save', 'A power failure of all nodes', powerFailureLoss),
   rule('gateway MAX_READ_STALENESS_MS', readStaleness, (to, from) => `A read from the master ${to} (before: ${from})`),
   rule('agent MIN_REPLICAS', writeCondition, (to, from) => `The master ${to} (before: ${from})`),
-  settingRule('STRICT', (to) =>
+  settingRule('HOLDS_REPLIES', (to) =>
     to === 'yes'
       ? 'A failover needs a majority of the agents, and waits until a server provably has every confirmed write. Clients and Sentinels cannot run `REPLICAOF`'
       : 'A failover needs only a majority of the Sentinels. If the last master does not return after a full outage, the most up-to-date server takes over',
-  ),
-  settingRule('FLOW_CONTROL', (to) =>
-    to === 'yes'
-      ? 'The master pauses its writers while the replicas lag'
-      : 'The master no longer pauses its writers while the replicas lag',
   ),
   settingRule('SWITCH_OVER_ON_SLOW_DISK', (to) =>
     to === 'yes' ? 'A master with a slow disk switches over' : 'A master with a slow disk no longer switches over',
@@ -110,10 +105,6 @@ const GUARANTEES: readonly DiffRule[] = [
  */
 const LAG_MARGIN_SECONDS = 2;
 
-function masterFailureLoss({ profile }: TopologyManifest): string {
-  return `the writes that are not replicated yet${profile === 'strict' ? ', but none that `WAIT` confirmed' : ''}`;
-}
-
 function isolationLoss(topology: TopologyManifest): string {
   // The loss is bounded only if a minority of the pods cannot contain enough replicas for the master to accept writes.
   const largestMinority = Math.ceil(topology.servers / 2) - 1;
@@ -145,7 +136,7 @@ function powerFailureLoss(topology: TopologyManifest): string | undefined {
   if (topology.setting('PERSISTENT') === 'no') return 'all data';
   if (appendOnly === 'no') return 'the writes since the last snapshot';
   if (topology.directive('appendfsync') !== 'always') return 'the last second';
-  return `the writes that are not on a replica's disk yet${topology.profile === 'strict' ? ', but none that `WAITAOF` confirmed' : ''}`;
+  return "the writes that are not on a replica's disk yet";
 }
 
 function evictionText(policy: string): string {

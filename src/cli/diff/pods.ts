@@ -68,9 +68,8 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
   }
   const [from, to] = [before.servers, after.servers];
   const others = Array.from({ length: Math.abs(to - from) }, (_, i) => `${after.name}-${Math.min(to, from) + i}`);
-  const isStrict = after.setting('STRICT') === 'yes';
   if (to > from)
-    return `${listed(others)} start ${isStrict ? 'as soon as all pods are scheduled' : 'at once'}, and copy the data`;
+    return `${listed(others)} start ${after.isDurable ? 'as soon as all pods are scheduled' : 'at once'}, and copy the data`;
   const majority = Math.floor(from / 2) + 1;
   if (to < majority && !after.workload('sentinel')) {
     return {
@@ -86,7 +85,7 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
   return {
     outcome: 'interrupted',
     message: `${message}. Until the master is updated, ${before.isDurable ? 'reads and writes stop' : 'writes fail'} while each of the ${to - 1} remaining replicas restarts: ${RESTART_PAUSE} each, plus the time to load the data`,
-    ...(before.setting('STRICT') !== 'yes' && {
+    ...(!before.isDurable && {
       advice: `To avoid that, first apply \`writeSafety: { minReplicasToWrite: ${to - 2} }\`, and wait for the rolling update`,
     }),
   };

@@ -209,8 +209,7 @@ function serverRow(
   pods: readonly ObservedPod[],
 ): ServerRow {
   const seen = pods.find(({ name }) => name === pod);
-  const fenced = seen?.agent?.fenced ?? false;
-  const base = { pod, node: seen?.node, fenced, workload: workloadOf(seen?.agent?.workload) };
+  const base = { pod, node: seen?.node, workload: workloadOf(seen?.agent?.workload) };
   if (!info) return { ...base, role: down ? 'down' : 'unknown' };
   if (info.role === 'master') return { ...base, role: 'master', offset: info.offset };
   return {

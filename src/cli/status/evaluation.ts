@@ -30,7 +30,6 @@ export interface ServerRow {
   /** The replica priority. Sentinel never promotes a replica with priority 0. */
   readonly priority?: number;
   /** Whether the agent has paused writes on this server because it is an isolated master. */
-  readonly fenced: boolean;
   /** The server's memory, clients and recent traffic. @default - its agent has no recent figures */
   readonly workload?: WorkloadRow;
 }

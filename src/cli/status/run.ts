@@ -78,7 +78,7 @@ function changeKey(shown: Evaluation | Error): string {
   const { verdict, servers, sentinels, waiting, passwords, transferPhase, incarnation } = shown;
   return JSON.stringify([
     verdict,
-    servers.map(({ pod, role, link, priority, fenced, node }) => [pod, role, link, priority, fenced, node]),
+    servers.map(({ pod, role, link, priority, node }) => [pod, role, link, priority, node]),
     sentinels,
     waiting.map((wait) => [wait.pod, wait.process, wait.reason]),
     passwords,

@@ -67,10 +67,10 @@ function roleText({ master, incarnation }: Evaluation): string {
 
 const SERVER_HEADERS = ['SERVER', 'ROLE', 'LINK', 'OFFSET', 'BEHIND', 'LAG', 'PRIORITY', 'NODE'];
 
-function serverCells({ pod, role, link, offset, behind, lagMs, priority, fenced, node }: ServerRow): string[] {
+function serverCells({ pod, role, link, offset, behind, lagMs, priority, node }: ServerRow): string[] {
   return [
     pod,
-    fenced ? `${role}, fenced` : role,
+    role,
     link ?? '-',
     offset === undefined ? '-' : String(offset),
     behind === undefined ? '-' : `${behind} B`,

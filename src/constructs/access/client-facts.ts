@@ -62,11 +62,6 @@ export interface ClientFacts {
   readonly sentinelPassword?: NamedSecret;
   /** The TLS settings. Undefined if clients connect in plain text. */
   readonly tls?: ClientTls;
-  /**
-   * The replica count that a client should pass to `WAIT` to confirm a write. It equals `minReplicasToWrite`. In the
-   * `durable` profile it is 0, because clients do not need `WAIT` there.
-   */
-  readonly waitReplicas: number;
 }
 
 /** The settings that a client needs to connect with TLS. */

@@ -37,7 +37,7 @@ export function serverServicePorts(profile: Profile, hasSeparateSentinels: boole
   const read = {
     name: 'read',
     port: RELAY_READ_PORT,
-    targetPort: profile.values.holdsReplies ? RELAY_READ_PORT : REDIS_PORT,
+    targetPort: profile.values.isDurable ? RELAY_READ_PORT : REDIS_PORT,
   };
   return [redis, read, role, agent, peer, memberRedis, ...(hasSeparateSentinels ? [] : [sentinel, memberSentinel])];
 }
@@ -138,7 +138,7 @@ export interface ExternalServicesProps extends PartProps {
    * Whether clients connect through the relay, a proxy that holds back a server's replies until replicas have the data.
    * True in the `durable` profile.
    */
-  readonly holdsReplies: boolean;
+  readonly isDurable: boolean;
 }
 
 /**
@@ -165,14 +165,14 @@ export class ExternalServices extends Construct {
   }
 }
 
-function portsOf(pod: string, { external, servers, sentinels, holdsReplies }: ExternalServicesProps) {
+function portsOf(pod: string, { external, servers, sentinels, isDurable }: ExternalServicesProps) {
   const { sentinel, server, read } = externalPorts(
     external.firstPort,
     Math.max(servers.indexOf(pod), sentinels.indexOf(pod)),
   );
   const serverPorts = [
     { name: 'redis', port: server, targetPort: REDIS_PORT },
-    ...(holdsReplies ? [{ name: 'read', port: read, targetPort: RELAY_READ_PORT }] : []),
+    ...(isDurable ? [{ name: 'read', port: read, targetPort: RELAY_READ_PORT }] : []),
   ];
   return [
     ...(sentinels.includes(pod) ? [{ name: 'sentinel', port: sentinel, targetPort: EXTERNAL_FRONT_PORT }] : []),

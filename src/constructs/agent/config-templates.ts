@@ -3,7 +3,7 @@
 import type { AgentFacts, AuthFacts } from './environment.js';
 
 /** The settings that decide which lines the templates have. */
-export type TemplateFacts = Pick<AgentFacts, 'masterName' | 'quorum' | 'auth' | 'tls' | 'holdsReplies'>;
+export type TemplateFacts = Pick<AgentFacts, 'masterName' | 'quorum' | 'auth' | 'tls' | 'isDurable'>;
 
 const HEADER = '# The agent fills in the placeholders at each start. Passwords come from the mounted Secrets.';
 const RELAY_SOCKET = [
@@ -17,7 +17,7 @@ const TLS_AUTH_CLIENTS = { none: 'no', optional: 'optional', required: 'yes' } a
  * Returns the template for `redis.conf`.
  * @param settings The directives that are the same in every pod, from `RedisConfig`.
  */
-export function redisTemplate({ auth, tls, holdsReplies }: TemplateFacts, settings: string): string {
+export function redisTemplate({ auth, tls, isDurable }: TemplateFacts, settings: string): string {
   return paragraphs(
     [
       HEADER,
@@ -28,7 +28,7 @@ export function redisTemplate({ auth, tls, holdsReplies }: TemplateFacts, settin
     ],
     [
       ...listenLines(tls),
-      ...(holdsReplies ? RELAY_SOCKET : []),
+      ...(isDurable ? RELAY_SOCKET : []),
       'replica-announce-ip <own-address>',
       'replica-announce-port <announced-port>',
       'dir <data-directory>',

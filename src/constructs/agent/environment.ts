@@ -107,7 +107,7 @@ export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar
       AGENT_PORT,
       ROLE_PORT,
       PEER_PORT,
-      ...(facts.holdsReplies && { GATEWAY_PORT }),
+      ...(facts.isDurable && { GATEWAY_PORT }),
       // Listens on all IPv4 addresses, and on all IPv6 addresses if IPv6 is available.
       BIND: '* -::*',
       LOCAL: '127.0.0.1',
@@ -211,7 +211,7 @@ export interface FailoverOptions {
   /**
    * Fails over after one second instead of after `downAfter` if the master's node is lost. Requires the durable profile.
    * A node that pauses for a second then causes a failover too.
-   * @default true - `false` with the async profile, and with strict or cache
+   * @default true - `false` with the async profile, and with cache
    */
   readonly detectNodeLoss?: boolean;
   /**

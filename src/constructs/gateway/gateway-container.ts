@@ -17,13 +17,13 @@ export const GATEWAY_PROGRAM = { file: 'gateway.cjs', text: gateway } as const;
  */
 export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): ContainerSpec[] {
   const { external, facts, images, resources } = props;
-  const { holdsReplies } = facts;
+  const { isDurable } = facts;
   const [hasServer, hasSentinel] = [parts !== 'sentinel', parts !== 'server'];
-  if (!holdsReplies && !(external && hasSentinel)) return [];
+  if (!isDurable && !(external && hasSentinel)) return [];
   const ports = {
     gateway: GATEWAY_PORT,
-    ...(holdsReplies && hasServer && { redis: REDIS_PORT, read: RELAY_READ_PORT }),
-    ...(holdsReplies && hasSentinel && { front: SENTINEL_PORT }),
+    ...(isDurable && hasServer && { redis: REDIS_PORT, read: RELAY_READ_PORT }),
+    ...(isDurable && hasSentinel && { front: SENTINEL_PORT }),
     ...(external && hasSentinel && { external: EXTERNAL_FRONT_PORT }),
   };
   const env = [
@@ -31,8 +31,8 @@ export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): C
     ...variables({
       BIND: '*',
       RUN_DIR,
-      HOLDS_REPLIES: holdsReplies ? 'yes' : 'no',
-      ...(holdsReplies && {
+      HOLDS_REPLIES: isDurable ? 'yes' : 'no',
+      ...(isDurable && {
         ENGINE: facts.engine,
         DATA_DIR,
         RELAY_BUFFER_BYTES: relayBufferBytes(bytes(resources.gateway.limits.memory)),
@@ -51,7 +51,7 @@ export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): C
       command: ['node', ...v8Options(bytes(resources.gateway.limits.memory)), `${CONFIG_DIR}/${GATEWAY_PROGRAM.file}`],
       env,
       resources: resources.gateway,
-      volumeMounts: memberMounts(['config', 'runReadOnly', ...(holdsReplies ? (['dataReadOnly'] as const) : [])]),
+      volumeMounts: memberMounts(['config', 'runReadOnly', ...(isDurable ? (['dataReadOnly'] as const) : [])]),
       ports: Object.entries(ports).map(([name, containerPort]) => ({ name, containerPort })),
       livenessProbe: {
         httpGet: { path: '/livez', port: 'gateway' },
@@ -120,14 +120,14 @@ function relayBufferBytes(gatewayMemory: number): number {
  * Returns the connection limits of the relay and of the Sentinel proxies (fronts) for in-cluster and external clients.
  * External clients get at most half of Sentinel's `maxclients`, so that they cannot lock out in-cluster clients.
  */
-function connectionLimits({ resources, external: hasExternal, facts: { holdsReplies, tls } }: MemberPodProps) {
+function connectionLimits({ resources, external: hasExternal, facts: { isDurable, tls } }: MemberPodProps) {
   const kind = tls ? 'tls' : 'plain';
   const memory = bytes(resources.gateway.limits.memory);
-  const spareBytes = memory - BASE_BYTES - (holdsReplies ? relayBufferBytes(memory) : 0);
+  const spareBytes = memory - BASE_BYTES - (isDurable ? relayBufferBytes(memory) : 0);
   const maxClients = sentinelMaxClients(bytes(resources.sentinel.limits.memory));
   // Sentinel's own limit applies to both fronts together.
-  const fronts = Math.min((spareBytes * (holdsReplies ? FRONT_SHARE : 1)) / FRONT_CLIENT_BYTES[kind], maxClients);
-  const isShared = hasExternal && holdsReplies && fronts < maxClients;
+  const fronts = Math.min((spareBytes * (isDurable ? FRONT_SHARE : 1)) / FRONT_CLIENT_BYTES[kind], maxClients);
+  const isShared = hasExternal && isDurable && fronts < maxClients;
   const external = Math.min(isShared ? fronts / 3 : fronts, maxClients / 2);
   return {
     internal: Math.floor(Math.min(isShared ? fronts - external : fronts, maxClients - MEMBER_CONNECTIONS)),

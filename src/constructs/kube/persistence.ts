@@ -83,7 +83,7 @@ export interface PersistenceOptions extends VolumeOptions {
 export class Persistence {
   /**
    * No volumes. A restarted server does a full sync from the master, and all data is lost if all servers restart at
-   * once. The `strict` and `durable` profiles require volumes.
+   * once. The `durable` profile requires volumes.
    */
   static none(): Persistence {
     return new Persistence({}, false);

@@ -17,8 +17,6 @@ export interface MonitoredTopology {
   readonly pods: number;
   /** The topology's `downAfter`, in seconds. */
   readonly downAfter: number;
-  /** Whether the profile is `strict` or `durable`. In `strict`, an isolated master pauses writes. */
-  readonly strict: boolean;
   /** Whether the servers have persistent volumes. */
   readonly hasVolumes: boolean;
   readonly appendOnly: boolean;

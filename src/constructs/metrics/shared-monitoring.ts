@@ -34,7 +34,6 @@ const ANY_TOPOLOGY: MonitoredTopology = {
   sentinels: 3,
   pods: 3,
   downAfter: 3,
-  strict: true,
   hasVolumes: true,
   appendOnly: true,
   snapshots: true,

@@ -13,20 +13,17 @@ export interface Recovery {
 }
 
 interface ProfileValues {
-  readonly name: 'async' | 'strict' | 'durable' | 'cache';
+  readonly name: 'durable' | 'async' | 'cache';
   readonly downAfter: Duration;
   readonly minReplicasToWrite: number;
   readonly maxLag: Duration;
-  readonly flowControl: boolean;
   readonly fsync: 'always' | 'everysec' | 'none';
   readonly maxmemoryPolicy: MaxmemoryPolicy;
-  /** Whether only a server that provably has every confirmed write may become master. See docs/protocol.md. */
-  readonly strict: boolean;
   /**
-   * Whether a proxy in each pod (the relay) delays every reply until enough replicas have all of the master's earlier
-   * writes.
+   * Whether a proxy in each pod (the relay) delays every reply until a majority has the master's earlier writes, and only
+   * a server that provably has them may become master. See docs/protocol.md.
    */
-  readonly holdsReplies: boolean;
+  readonly isDurable: boolean;
   readonly recovery: Recovery;
 }
 
@@ -58,30 +55,9 @@ export class Profile {
     downAfter: Duration.seconds(3),
     minReplicasToWrite: 1,
     maxLag: Duration.seconds(3),
-    flowControl: false,
     fsync: 'everysec',
     maxmemoryPolicy: 'noeviction',
-    strict: false,
-    holdsReplies: false,
-    recovery: { whenEmpty: 'stay-down', ...RECOVERY_DELAYS },
-  });
-
-  /**
-   * For data that must not be lost. A write survives any single failure once `WAIT` has confirmed that enough replicas
-   * have it (1 replica with 3 servers, 2 replicas with 5). With `WAITAOF`, it survives any combination of
-   * crashes, pauses, partitions and power cuts. A failover needs a majority of the pods. If no reachable server provably
-   * has every confirmed write, the topology waits for the other servers or for a manual promotion.
-   */
-  static readonly STRICT = new Profile({
-    name: 'strict',
-    downAfter: Duration.seconds(3),
-    minReplicasToWrite: 1,
-    maxLag: Duration.seconds(2),
-    flowControl: true,
-    fsync: 'always',
-    maxmemoryPolicy: 'noeviction',
-    strict: true,
-    holdsReplies: false,
+    isDurable: false,
     recovery: { whenEmpty: 'stay-down', ...RECOVERY_DELAYS },
   });
 
@@ -91,10 +67,14 @@ export class Profile {
    * majority of the servers has the data on disk. Each command, including a read, therefore waits for a replica.
    */
   static readonly DURABLE = new Profile({
-    ...Profile.STRICT.values,
     name: 'durable',
-    flowControl: false,
-    holdsReplies: true,
+    downAfter: Duration.seconds(3),
+    minReplicasToWrite: 1,
+    maxLag: Duration.seconds(2),
+    fsync: 'always',
+    maxmemoryPolicy: 'noeviction',
+    isDurable: true,
+    recovery: { whenEmpty: 'stay-down', ...RECOVERY_DELAYS },
   });
 
   /**
@@ -106,11 +86,9 @@ export class Profile {
     downAfter: Duration.seconds(1),
     minReplicasToWrite: 0,
     maxLag: Duration.seconds(0),
-    flowControl: false,
     fsync: 'none',
     maxmemoryPolicy: 'allkeys-lru',
-    strict: false,
-    holdsReplies: false,
+    isDurable: false,
     recovery: { whenEmpty: 'start', ...RECOVERY_DELAYS },
   });
 
@@ -125,10 +103,10 @@ export class Profile {
 
 /** Returns the port on which the server itself listens. Clients always use `REDIS_PORT`. */
 export function serverPortOf({ profile }: { readonly profile: Profile }): number {
-  return profile.values.holdsReplies ? MEMBER_REDIS_PORT : REDIS_PORT;
+  return profile.values.isDurable ? MEMBER_REDIS_PORT : REDIS_PORT;
 }
 
 /** Returns the port on which Sentinel itself listens. Clients always use `SENTINEL_PORT`. */
 export function sentinelPortOf({ profile }: { readonly profile: Profile }): number {
-  return profile.values.holdsReplies ? MEMBER_SENTINEL_PORT : SENTINEL_PORT;
+  return profile.values.isDurable ? MEMBER_SENTINEL_PORT : SENTINEL_PORT;
 }

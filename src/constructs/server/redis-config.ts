@@ -113,8 +113,8 @@ export class RedisConfig {
    * Returns the directives that make the server free memory in a background thread. Memory counts as used until it is
    * freed.
    *
-   * Freeing a key with ten million members in the main thread would block the server for 3 s. In the strict and durable
-   * profiles, the agent would treat that as a hang. After a failover, the same key would block the new master.
+   * Freeing a key with ten million members in the main thread would block the server for 3 s. That is long
+   * enough for a failover. After a failover, the same key would block the new master.
    */
   private lazyFree(): Directive[] {
     return [

@@ -36,7 +36,7 @@ export interface AclProps {
    * check that replicas have the data before a reply is sent.
    * @default false
    */
-  readonly holdsReplies?: boolean;
+  readonly isDurable?: boolean;
 }
 
 /**
@@ -101,14 +101,13 @@ export function serverUsers(props: AclProps): string {
     ),
     agent: [
       `~${MARK_KEY}`,
-      `&${CONFIRM_CHANNEL}`,
       ...commands(
-        'ping info wait publish multi exec set del eval bgsave acl|list acl|users acl|setuser config|get config|set',
-        'client|setname client|no-evict client|reply client|list client|kill client|pause client|unpause',
+        'ping info multi exec set del eval bgsave acl|list acl|users acl|setuser config|get config|set',
+        'client|setname client|no-evict client|list client|kill client|pause client|unpause',
         'command|info script|kill function|kill memory|purge',
       ),
     ],
-    ...(props.holdsReplies && {
+    ...(props.isDurable && {
       gateway: [
         // A server may report changes only for the keys that a user can read. This user has no command that reads a value.
         '%R~*',

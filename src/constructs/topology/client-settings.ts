@@ -59,7 +59,6 @@ export function clientFacts(settings: ClientSettings): ClientFacts {
     password: hasUsers ? undefined : keyOf(servers),
     sentinelPassword: hasUsers ? undefined : keyOf(sentinels),
     tls: settings.tls?.isUsedByClients ? tlsFacts(name, settings.tls) : undefined,
-    waitReplicas: settings.profile?.values.holdsReplies ? 0 : settings.minReplicasToWrite,
   };
 }
 

@@ -30,9 +30,7 @@ export function policyOf(settings: TopologySettings): Policy {
     whenAbandonedAfter: milliseconds(recovery.whenAbandonedAfter),
     minReplicas: settings.minReplicasToWrite,
     maxLag: milliseconds(settings.maxLag),
-    flowControl: settings.flowControl,
-    strict: settings.profile.values.strict,
-    holdsReplies: settings.profile.values.holdsReplies,
+    isDurable: settings.profile.values.isDurable,
     syncsWrites: settings.fsync === 'always',
     detectNodeLoss: settings.detectNodeLoss,
     switchOverOnSlowDisk: settings.switchOverOnSlowDisk,
@@ -89,13 +87,13 @@ export function aclPropsOf(settings: TopologySettings): AclProps {
     // A topology with backups can be restored in place at any time, and a restore logs in as `mover`.
     hasMoverUser: hasFeeders(settings),
     isBackedUp: backup !== undefined,
-    holdsReplies: profile.values.holdsReplies,
+    isDurable: profile.values.isDurable,
   };
 }
 
 /** Whether the Sentinels' pods run the gateway, the sidecar for external clients and the `durable` profile. */
 export function hasGateway({ profile, access }: TopologySettings): boolean {
-  return profile.values.holdsReplies || access.external !== undefined;
+  return profile.values.isDurable || access.external !== undefined;
 }
 
 export function hasFeeders({ migrateFrom, migrateTo, backup, restore, standbyOf }: TopologySettings): boolean {

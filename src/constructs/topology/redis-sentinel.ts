@@ -63,7 +63,7 @@ export class RedisSentinel extends RedisSentinelReference {
    * @throws {@link TopologyValidationError} if the attributes are invalid.
    *
    * @example
-   * RedisSentinel.fromAttributes(chart, 'Cache', { name: 'cache', profile: Profile.STRICT }).bind(deployment);
+   * RedisSentinel.fromAttributes(chart, 'Cache', { name: 'cache' }).bind(deployment);
    */
   static fromAttributes(scope: Construct, id: string, attributes: RedisSentinelAttributes): RedisSentinelReference {
     return new RedisSentinelReference(scope, id, attributes, { isImported: true });

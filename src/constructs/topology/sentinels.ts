@@ -34,7 +34,7 @@ export class Sentinels {
 
   /**
    * Runs the Sentinels in their own StatefulSet. Use this if the number of servers is even, or if there are more zones
-   * than servers. The `strict` and `durable` profiles do not allow separate Sentinels.
+   * than servers. The `durable` profile does not allow separate Sentinels.
    */
   static separate(props: SeparateSentinelsOptions): Sentinels {
     return new Sentinels(props);

@@ -19,11 +19,11 @@ import { type RedisSettings, redisRules, resolveRedis } from './props/redis.js';
 import { resourceRules } from './props/resource-rules.js';
 import { dataSizeRules, type ResourceSettings, resolveResources } from './props/resources.js';
 import {
+  durableRules,
   lagRules,
   resolveSafety,
   type SafetySettings,
   stalenessRules,
-  strictRules,
   writeSafetyRules,
 } from './props/safety.js';
 import { resolveStandby, type StandbySettings, standbyRules } from './props/standby.js';
@@ -74,7 +74,7 @@ export const Topology = {
       ...persistenceRules(settings, props),
       ...writeSafetyRules(settings, props),
       ...stalenessRules(settings),
-      ...strictRules(settings),
+      ...durableRules(settings),
       ...failoverRules(settings, [...lagRules(settings, props)]),
       ...nodeLossRules(settings),
       ...networkRules(settings),

@@ -70,7 +70,6 @@ function reducedTopology(settings: TopologySettings) {
     writeSafety: {
       minReplicasToWrite,
       maxLag: minReplicasToWrite > 0 ? text(settings.maxLag) : undefined,
-      flowControl: settings.flowControl || undefined,
     },
     failover: {
       downAfter: text(settings.downAfter),

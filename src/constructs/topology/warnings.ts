@@ -62,8 +62,8 @@ function* unsafeDefragmentation({ redisConfig = {}, engine, ioThreads = 1 }: Red
 
 function* evictedWrites(props: RedisSentinelProps): Generator<string> {
   const { maxmemoryPolicy = 'noeviction' } = props;
-  const { name, strict } = resolveProfile(props).profile.values;
-  if (maxmemoryPolicy === 'noeviction' || !strict) return;
+  const { name, isDurable } = resolveProfile(props).profile.values;
+  if (maxmemoryPolicy === 'noeviction' || !isDurable) return;
   yield `With \`maxmemoryPolicy: ${maxmemoryPolicy}\`, a full server deletes keys whose writes \`profile: ${name}\` has confirmed. Remove maxmemoryPolicy, or keep data that may be evicted in a separate topology with \`profile: cache\`.`;
 }
 

@@ -48,7 +48,7 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
    */
   readonly sentinelAddresses: readonly string[];
   /** Whether the topology has the durable profile, so that the Job checks the relay. @default false */
-  readonly holdsReplies?: boolean;
+  readonly isDurable?: boolean;
   /** The names of all pods that run a server or a Sentinel. Each has a Service of the same name. */
   readonly pods: readonly string[];
   /** The expected value of `min-replicas-max-lag`. It is ignored if `minReplicasToWrite` is 0. */
@@ -146,7 +146,7 @@ export class VerificationJob extends TopologyResource {
       TOPOLOGY: props.topology,
       MASTER_NAME: props.masterName,
       SENTINEL_ADDRESSES: props.sentinelAddresses.join(','),
-      ...(props.holdsReplies && { HOLDS_REPLIES: 'yes' }),
+      ...(props.isDurable && { HOLDS_REPLIES: 'yes' }),
       SENTINEL_SERVICE: `${names.sentinels}:${SENTINEL_PORT}`,
       ...(props.proxyRoles?.includes('master') && { MASTER_SERVICE: `${names.master}:${REDIS_PORT}` }),
       ...(props.proxyRoles?.includes('read') && { READ_SERVICE: `${names.read}:${REDIS_PORT}` }),

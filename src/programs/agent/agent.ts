@@ -172,7 +172,7 @@ export class Agent implements DriverHost {
     // The role of a master, or of a replica that the Sentinels may promote, includes the passwords of its replicas.
     const passwords = `${this.context.passwords.used} ${this.context.passwords.accepted}`;
     const kind = this.memory.member.role.role?.kind;
-    const admitsReplicas = kind === 'leader' || (kind === 'follower' && !observed.plan.strict);
+    const admitsReplicas = kind === 'leader' || (kind === 'follower' && !observed.plan.isDurable);
     if (passwords !== this.rolePasswords && admitsReplicas) this.driver.reapply('role');
     this.rolePasswords = passwords;
     if (kind === 'follower' && !runningInfo(observed)?.linkUp && this.parts.roles.isLoginOutdated)
@@ -213,7 +213,7 @@ export class Agent implements DriverHost {
   }
 
   publish(report: AgentReport): void {
-    this.parts.peerNetwork.publish({ ...report, holdsReplies: this.context.plan.holdsReplies });
+    this.parts.peerNetwork.publish({ ...report, isDurable: this.context.plan.isDurable });
   }
 
   persist(saved: SavedMemory, observed: ObservedState): void {

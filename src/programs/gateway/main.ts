@@ -27,7 +27,7 @@ async function main(): Promise<void> {
   process.once('SIGTERM', () => process.exit(0));
   const settings = readSettings(process.env);
   const fronts = await startFronts(settings);
-  const relay = settings.holdsReplies ? await startRelay(relaySettings(settings), createLogger('gateway')) : undefined;
+  const relay = settings.isDurable ? await startRelay(relaySettings(settings), createLogger('gateway')) : undefined;
   const metrics = () => [...frontMetrics(fronts), ...(relay?.metrics() ?? [])];
   const post: HttpHandler = (exchange) => {
     if (relay && exchange.path === DRAIN_PATH) return relay.drain().then(() => ({ status: 200, body: 'drained' }));

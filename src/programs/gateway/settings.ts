@@ -6,7 +6,7 @@ export interface GatewaySettings {
   readonly bind?: string;
   readonly runDir: string;
   /** Whether the gateway holds replies until replicas have confirmed them, which it does in the `durable` profile. */
-  readonly holdsReplies: boolean;
+  readonly isDurable: boolean;
   /** Undefined without a relay. */
   readonly engine?: 'redis' | 'valkey';
   /** The mount point of the data volume. Empty without a relay. */
@@ -36,16 +36,16 @@ export interface FrontSettings {
 export function readSettings(environment: Environment): GatewaySettings {
   return readEnvironment(environment, (read) => {
     const bind = read.text('BIND');
-    const holdsReplies = read.oneOf('HOLDS_REPLIES', ['yes', 'no']) === 'yes';
+    const isDurable = read.oneOf('HOLDS_REPLIES', ['yes', 'no']) === 'yes';
     return {
       bind: bind === '*' ? undefined : bind,
       runDir: read.path('RUN_DIR'),
-      holdsReplies,
-      engine: holdsReplies ? read.oneOf('ENGINE', ['redis', 'valkey'] as const) : undefined,
-      dataDir: holdsReplies ? read.path('DATA_DIR') : '',
+      isDurable,
+      engine: isDurable ? read.oneOf('ENGINE', ['redis', 'valkey'] as const) : undefined,
+      dataDir: isDurable ? read.path('DATA_DIR') : '',
       maxStaleMs: read.has('MAX_READ_STALENESS_MS') ? read.number('MAX_READ_STALENESS_MS', 1) : 0,
-      bufferBytes: holdsReplies ? read.number('RELAY_BUFFER_BYTES', 1) : 0,
-      relayConnections: holdsReplies ? read.number('RELAY_CONNECTIONS', 1) : 0,
+      bufferBytes: isDurable ? read.number('RELAY_BUFFER_BYTES', 1) : 0,
+      relayConnections: isDurable ? read.number('RELAY_CONNECTIONS', 1) : 0,
       tls: read.has('TLS_CLIENTS') ? readTls(read) : undefined,
       front: read.has('SENTINELS') ? readFront(read) : undefined,
     };

@@ -40,7 +40,7 @@ export interface ProgramSettings {
   /** The address of each individual Sentinel. */
   readonly sentinels: readonly Address[];
   /** Whether the topology has the durable profile. */
-  readonly holdsReplies?: boolean;
+  readonly isDurable?: boolean;
   readonly services: readonly ClientService[];
   readonly servers: number;
   readonly quorum: number;
@@ -99,7 +99,7 @@ export function readSettings(environment: Environment): ProgramSettings {
       topology: read.text('TOPOLOGY', /^[a-z]([-a-z0-9]*[a-z0-9])?$/, "a topology's name"),
       masterName: read.text('MASTER_NAME', /^[\w.-]+$/, "letters, digits, '.', '-', '_'"),
       sentinels: readSentinels(read),
-      ...(read.has('HOLDS_REPLIES') && { holdsReplies: true }),
+      ...(read.has('HOLDS_REPLIES') && { isDurable: true }),
       services: readServices(read),
       servers: read.number('EXPECTED_SERVERS', 1),
       quorum: read.number('EXPECTED_QUORUM', 1),

@@ -190,12 +190,12 @@ const DURABLE: readonly Check[] = [
 ];
 
 /** The checks that follow the basic ones, in the order in which they run. */
-function deeperChecks({ tls, holdsReplies, agentPort, memberAgents, compareKeys }: ProgramSettings): readonly Check[] {
+function deeperChecks({ tls, isDurable, agentPort, memberAgents, compareKeys }: ProgramSettings): readonly Check[] {
   return [
     ...ALWAYS,
     ...(agentPort ? [{ name: 'failover', run: failoverPossible }] : []),
     ...(memberAgents ? [{ name: 'requirements', run: requirementsMet }] : []),
-    ...(holdsReplies ? DURABLE : []),
+    ...(isDurable ? DURABLE : []),
     ...(tls ? [{ name: 'certificates', run: certificates }] : []),
     ...(compareKeys ? [{ name: 'data', run: sameData }] : []),
   ];

@@ -49,7 +49,7 @@ const [{ text: WRITER } = { text: '' }] = buildSync({
   platform: 'node',
 }).outputFiles;
 
-function manifestOf({ defaultUser, tls, profile = Profile.STRICT }: Omit<Commit, 'complete'>): RenderedTopology {
+function manifestOf({ defaultUser, tls, profile = Profile.DURABLE }: Omit<Commit, 'complete'>): RenderedTopology {
   const chart = new Chart(new App(), 'shop');
   const cache = new RedisSentinel(chart, 'cache', {
     name: 'cache',

@@ -23,7 +23,7 @@ const ROLLOUT_SECONDS = 300;
 const WARNING = /A\s+rolling\s+update\s+would\s+stop\s+cache-2\s+although\s+cache-1\s+is\s+not\s+ready/;
 
 const topology = (memory: string) =>
-  `profile: strict\nmemory: ${memory}\nspread: required\npod: { terminationGracePeriod: 10m }\nverification: true\n`;
+  `profile: durable\nmemory: ${memory}\nspread: required\npod: { terminationGracePeriod: 10m }\nverification: true\n`;
 const rendered = (text: string) => RenderedTopology.from(objectsOf(text) as unknown as KubeObject[], 'cache');
 
 function diffWithCluster(text: string, namespace: string): string {

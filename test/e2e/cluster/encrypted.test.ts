@@ -45,7 +45,7 @@ describe('a topology with TLS', { sequential: true }, () => {
       expect(median(outages(report))).toBeLessThanOrEqual(limit);
     }));
 
-  // This test also depends on the disk, because `strict` calls fsync before each reply. A renewal restarts every
+  // This test also depends on the disk, because `durable` calls fsync before each reply. A renewal restarts every
   // Sentinel, and containerd syncs the node's whole file system when a container exits. If the volumes share a slow
   // disk with the node, compare a gap with `aof-fsync-always` in the master's LATENCY LATEST.
   it('loads a renewed certificate without interrupting clients', { tags: 'long' }, () =>

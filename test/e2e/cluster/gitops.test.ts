@@ -11,7 +11,7 @@ import { Load } from './support/load.js';
 import type { KubeObject } from './support/objects.js';
 import { rcloneConfig, startStore } from './support/store.js';
 
-const BASE = 'profile: strict\nspread: preferred\nauth: { generated: {} }\nverification: true\n';
+const BASE = 'profile: durable\nspread: preferred\nauth: { generated: {} }\nverification: true\n';
 const SMALL = `${BASE}memory: 256Mi\n`;
 const LARGER = `${BASE}memory: 384Mi\n`;
 const WRONG_IMAGE = 'images: { redis: "localhost/missing:8.2.10" }\nredisConfig: { hz: 20 }\n';

@@ -56,7 +56,7 @@ async function deployOld(purpose: string, keys: object, user = 'default') {
 it.for([
   ['default', {}, 'async', 'default'],
   ['cache', { profile: 'cache' }, 'cache', 'default'],
-  ['strict', { profile: 'strict', auth: USERS }, 'strict', 'shop'],
+  ['strict', { profile: 'strict', auth: USERS }, undefined, 'shop'],
   ['durable', { profile: 'durable' }, undefined, 'default'],
 ] as const)('a topology with the profile %s keeps its data and its password', async ([name, keys, profile, user]) => {
   const { ask, stop, start } = await deployOld(name, keys, user);

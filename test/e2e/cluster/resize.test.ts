@@ -15,7 +15,7 @@ import { RenderedTopology } from './support/rendered-topology.js';
 import { START_LIMIT } from './support/start.js';
 
 const topology = (memory: string, size: string) =>
-  `profile: strict\nmemory: ${memory}\npersistence: { size: ${size} }\nverification: true\n`;
+  `profile: durable\nmemory: ${memory}\npersistence: { size: ${size} }\nverification: true\n`;
 const BEFORE = topology('256Mi', '1Gi');
 const AFTER = topology('512Mi', '2Gi');
 

@@ -23,7 +23,7 @@ function manifestIn(stage: Stage): RenderedTopology {
   const transition = stage === 'accept' || stage === 'prefer' ? stage : undefined;
   const tls = stage === 'none' ? undefined : Tls.fromSecret(undefined, { transition });
   const objects = objectsOf({
-    profile: Profile.STRICT,
+    profile: Profile.DURABLE,
     persistence: Persistence.appendOnly(),
     tls,
     verification: true,

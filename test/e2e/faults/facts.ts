@@ -1,6 +1,6 @@
 import type { EngineKind } from '../../../src/contract/engine/engine.js';
 
-export type ProfileName = 'strict' | 'durable' | 'async' | 'cache';
+export type ProfileName = 'durable' | 'async' | 'cache';
 
 /** The settings of a topology that its guarantees depend on. */
 export interface Facts {

@@ -1,6 +1,6 @@
 // The environment variables that configure the fault suite. See test/e2e/cluster/support/environment.ts for those that
 // describe the cluster.
-//   FAULT_PROFILES    Any of strict,durable,async,cache (default: strict).
+//   FAULT_PROFILES    Any of durable,async,cache (default: durable).
 //   FAULT_ENGINES     Any of redis,valkey (default: redis).
 //   FAULT_ONLY        A regular expression that selects faults by name, also in the suite's self-tests.
 //   FAULT_TIMES       How often each fault runs separately (default: 1; 0 for never).
@@ -26,10 +26,10 @@ import type { Facts, ProfileName } from './facts.js';
 import type { CatalogueFault } from './fault.js';
 import { numbered } from './numbered.js';
 
-const PROFILES: readonly ProfileName[] = ['strict', 'durable', 'async', 'cache'];
+const PROFILES: readonly ProfileName[] = ['durable', 'async', 'cache'];
 const ENGINES: readonly EngineKind[] = ['redis', 'valkey'];
 
-export const profiles = listed('FAULT_PROFILES', PROFILES, ['strict']);
+export const profiles = listed('FAULT_PROFILES', PROFILES, ['durable']);
 export const engines = listed('FAULT_ENGINES', ENGINES, ['redis']);
 export const times = numbered('FAULT_TIMES', 1);
 export const count = numbered('FAULT_COUNT', 0);

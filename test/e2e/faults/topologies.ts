@@ -14,7 +14,6 @@ import { numbered } from './numbered.js';
 import { securedProps } from './secured.js';
 
 const PROFILES: Record<ProfileName, Profile> = {
-  strict: Profile.STRICT,
   durable: Profile.DURABLE,
   async: Profile.ASYNC,
   cache: Profile.CACHE,

@@ -49,8 +49,7 @@ describe.each(ENGINES)('on %s', (engine) => {
       await acknowledged(rehearsal, writer, 60);
       const { lost, gapMs } = await writer.report();
       expect([masterTerms(writer.acks), lost, writer.lastError]).toEqual([[master], 0, 'none']);
-      const wasThrottled = rehearsal.log(master, 'agent').includes('flow-control-started');
-      await annotate(`longest time without a write: ${gapMs} ms; flow control: ${wasThrottled}`);
+      await annotate(`longest time without a write: ${gapMs} ms`);
     },
   );
 });

@@ -11,7 +11,7 @@ import {
 
 itOnMachines(
   'a replica whose clock has stepped back reports that, and does not delay a failover',
-  { profiles: ALL_PROFILES, always: 'strict on redis' },
+  { profiles: ALL_PROFILES, always: 'durable on redis' },
   async (trial) => {
     const { machines, master, replicas } = trial;
     machines.configure(replicas[0], { clockOffsetSeconds: -60 });

@@ -40,7 +40,7 @@ itOnMachines('a replica without room for a full sync backs off', { profiles: PER
 
 itOnMachines(
   'the most up-to-date replica does not block an election if it has no room to rewrite its file',
-  { profiles: ['strict', 'durable'] },
+  { profiles: ['durable'] },
   async (trial) => {
     const { machines, rehearsal, master, profile } = trial;
     const [full, behind] = trial.replicas;

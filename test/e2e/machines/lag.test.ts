@@ -22,53 +22,32 @@ function narrowLink({ machines, master }: Trial, packets: 'all' | 'large') {
 
 itOnMachines(
   "the deletion of the master's pod loses nothing behind a slow link",
-  { profiles: PERSISTENT_PROFILES, always: 'strict on redis', writer: LARGE_WRITES },
+  { profiles: PERSISTENT_PROFILES, always: 'durable on redis', writer: LARGE_WRITES },
   async (trial) => {
     const { machines, master, writer, profile } = trial;
     const restore = await narrowLink(trial, 'large');
     await sleep(30_000);
-    if (profile === 'strict') await untilCondition(trial, master, 'WritesThrottled');
     if (profile === 'async') await untilCondition(trial, master, 'ReplicaLagging');
     expect(writer.lastError).toBe('none');
     await machines.replacePod(master);
     await restore();
-    // Without flow control, no replica catches up in time, so the topology waits for the same master.
+    // In `async`, no replica catches up in time, so the topology waits for the same master.
     expect(profile === 'async' ? (await recovered(trial)).lost : await expectOneFailover(trial)).toBe(0);
   },
 );
 
-// This link also drops the Sentinels' PINGs, so they may replace the master before it crashes.
-itOnMachines(
-  'with flow control, a master behind a congested link loses at most maxLag + 2 s of writes',
-  { profiles: ['async', 'strict'], props: { writeSafety: { flowControl: true } }, writer: LARGE_WRITES },
-  async (trial) => {
-    const { machines, master, profile } = trial;
-    const restore = await narrowLink(trial, 'all');
-    await sleep(20_000);
-    await machines.cutPower([master], untilReplaced(trial));
-    await restore();
-    const times = (await recovered(trial)).lostWrites.map(({ at }) => at);
-    expect((times.at(-1) ?? 0) - (times[0] ?? 0)).toBeLessThanOrEqual(profile === 'strict' ? 4000 : 5000);
-  },
-);
-
-itOnMachines(
-  'lag is only reported without flow control',
-  { profiles: ['async', 'cache'], writer: LARGE_WRITES },
-  async (trial) => {
-    const { machines, master, replicas, rehearsal } = trial;
-    await machines.slowLink([{ from: replicas, container: 'redis', to: master }], { bytesPerSecond: 200_000 });
-    await untilCondition(trial, master, 'ReplicaLagging');
-    expect(rehearsal.log(master, 'agent')).not.toContain('flow-control');
-  },
-);
+itOnMachines('lag is reported', { profiles: ['async', 'cache'], writer: LARGE_WRITES }, async (trial) => {
+  const { machines, master, replicas } = trial;
+  await machines.slowLink([{ from: replicas, container: 'redis', to: master }], { bytesPerSecond: 200_000 });
+  await untilCondition(trial, master, 'ReplicaLagging');
+});
 
 itOnMachines(
   'a blocked port between the agents is reported, and fails the verification',
   { profiles: ALL_PROFILES, always: 'durable on redis' },
   async (trial) => {
     const { machines, master, rehearsal, profile } = trial;
-    const needsAgents = profile === 'strict' || profile === 'durable';
+    const needsAgents = profile === 'durable';
     expect(await rehearsal.verify()).toMatchObject({ code: 0 });
     machines.network.drop(...rehearsal.servers.map((to) => ({ to, port: PEER_PORT })));
     await untilCondition(trial, master, needsAgents ? 'FailoverImpossible' : 'AgentsUnreachable');
@@ -88,7 +67,6 @@ itOnMachines(
       machines: { network },
       master,
       replicas,
-      rehearsal,
       writer,
     } = trial;
     const restore = network.drop(...network.linksOf(replicas[0], { percent: 10 }));
@@ -96,6 +74,5 @@ itOnMachines(
     restore();
     expect(await recovered(trial)).toMatchObject({ masters: [master], lost: 0 });
     expect(writer.lastError).toBe('none');
-    expect(rehearsal.log(master, 'agent')).not.toContain('flow-control');
   },
 );

@@ -5,7 +5,7 @@ import { itOnMachines, recovered } from './support.js';
 
 itOnMachines(
   'a power cut of all machines discards unsynced data, but no acknowledged write',
-  { profiles: ['strict', 'durable'], always: 'durable on redis' },
+  { profiles: ['durable'], always: 'durable on redis' },
   async (trial) => {
     const { machines, rehearsal, master } = trial;
     const unsynced = join(machines.disk(master).folder, 'unsynced');

@@ -29,7 +29,7 @@ itOnMachines(
   },
 );
 
-itOnMachines('a master whose disk stalls is replaced', { profiles: ['strict', 'durable'] }, async (trial) => {
+itOnMachines('a master whose disk stalls is replaced', { profiles: ['durable'] }, async (trial) => {
   const replaced = untilReplaced(trial);
   await trial.machines.disk(trial.master).stall(replaced);
   await expectOneFailover(trial);
@@ -37,7 +37,7 @@ itOnMachines('a master whose disk stalls is replaced', { profiles: ['strict', 'd
 
 itOnMachines(
   'no server is killed or replaced if all disks stall',
-  { profiles: PERSISTENT_PROFILES, always: 'strict on valkey' },
+  { profiles: PERSISTENT_PROFILES, always: 'durable on valkey' },
   async (trial) => {
     const { machines, rehearsal, master } = trial;
     await Promise.all(rehearsal.servers.map((pod) => machines.disk(pod).stall(sleep(3000))));

@@ -11,7 +11,7 @@ import {
 
 itOnMachines(
   'a master whose disk is far slower than the others reports that, and switches over within a minute',
-  { profiles: ['strict', 'durable'], writer: { timeoutMs: 5000 } },
+  { profiles: ['durable'], writer: { timeoutMs: 5000 } },
   async (trial) => {
     trial.machines.configure(trial.master, { fsyncDelayMs: 500 });
     await Promise.all([untilCondition(trial, trial.master, 'SlowDisk'), untilReplaced(trial, 60_000)]);

@@ -14,7 +14,6 @@ import { canRunMachines, Machines } from '../../support/machines/machines.js';
 
 export const PROFILES = {
   async: Profile.ASYNC,
-  strict: Profile.STRICT,
   durable: Profile.DURABLE,
   cache: Profile.CACHE,
 };
@@ -22,7 +21,7 @@ type ProfileName = keyof typeof PROFILES;
 export const ENGINES = ['redis', 'valkey'] as const;
 type EngineName = (typeof ENGINES)[number];
 
-export const PERSISTENT_PROFILES = ['async', 'strict', 'durable'] as const;
+export const PERSISTENT_PROFILES = ['async', 'durable'] as const;
 export const ALL_PROFILES = [...PERSISTENT_PROFILES, 'cache'] as const;
 
 /** How soon writes must resume after one member's fault. FAULT_SLACK relaxes this on a busy machine. */
@@ -91,7 +90,6 @@ export async function startTrial(
     writers: 2,
     perSecond: 20,
     timeoutMs: 2000,
-    confirm: profile === 'strict',
     ...options,
   });
   // These writes take the 3 s after which fast node loss detection trusts a master.

@@ -1,7 +1,7 @@
-// node bench/run.mjs test/e2e/queues [--times 30] [--faults crash,switchover] [--profiles strict,durable]
+// node bench/run.mjs test/e2e/queues [--times 30] [--faults crash,switchover] [--profiles durable]
 //   Runs Sidekiq, BullMQ and Celery against a rehearsal of each profile, and injects each fault while all workers are
 //   busy. The profiles take turns. Prints how many enqueued jobs never ran, and how many ran more than once.
-//   The checkout must be built. Exits with 1 if `durable` loses a job in a switchover, or more than `strict` in crashes.
+//   The checkout must be built. Exits with 1 if `durable` loses a job.
 import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
@@ -18,7 +18,7 @@ const ENQUEUE_INTERVAL_MS = 50;
 
 export async function main(args: readonly string[]): Promise<number> {
   const option = (value: string) => ({ type: 'string', default: value }) as const;
-  const options = { times: option('30'), faults: option('crash,switchover'), profiles: option('strict,durable') };
+  const options = { times: option('30'), faults: option('crash,switchover'), profiles: option('durable') };
   const { values } = parseArgs({ args: [...args], options });
   const faults = values.faults.split(',');
   if (!(Number(values.times) > 0) || faults.some((fault) => !/^(crash|switchover)$/.test(fault))) {
@@ -33,10 +33,7 @@ export async function main(args: readonly string[]): Promise<number> {
       results.map((result) => Object.values(result).map(String)),
     ).join('\n'),
   );
-  const allowed = ({ fault, queue }: Result) =>
-    results.find((one) => fault === 'crash' && one.fault === fault && one.profile === 'strict' && one.queue === queue)
-      ?.lost ?? 0;
-  return results.some((result) => result.profile === 'durable' && result.lost > allowed(result)) ? 1 : 0;
+  return results.some((result) => result.profile === 'durable' && result.lost > 0) ? 1 : 0;
 }
 
 interface Result {

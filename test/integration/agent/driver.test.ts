@@ -23,7 +23,7 @@ it('an idle agent does not run a decision for every reply, but reacts promptly t
   let decisions = 0;
   let agent: Agent | undefined;
   const context = {
-    ...testContext(hosts, { MIN_REPLICAS: '1', STRICT: 'yes', BIND: server.host }),
+    ...testContext(hosts, { MIN_REPLICAS: '1', HOLDS_REPLIES: 'yes', BIND: server.host }),
     changed: () => agent?.changed(),
   };
   for (const part of ['redis', 'sentinel']) writeFileSync(join(context.settings.runDir, `${part}.running`), `${RUN}\n`);

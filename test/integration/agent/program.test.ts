@@ -90,23 +90,6 @@ it('does not kill a healthy master after the agent itself has stalled', { tags: 
   expect(await master.role()).toBe('master');
 });
 
-it('kills a strict master that hangs, but tolerates a brief stall', {
-  tags: 'long',
-  timeout: 90_000,
-}, async () => {
-  const [master] = await topology();
-  const pid = master.pid('redis');
-  process.kill(pid, 'SIGSTOP');
-  await sleep(1000);
-  process.kill(pid, 'SIGCONT');
-  await sleep(1500);
-  expect(master.log()).not.toContain('server-killed');
-  process.kill(pid, 'SIGSTOP');
-  await master.said('server-killed');
-  await master.said('failover-completed to=');
-  expect(existsSync(`/proc/${pid}`)).toBe(false);
-});
-
 it('keeps its state across an agent restart, and resets it when the server restarts', async () => {
   const [master] = await topology();
   await until(() => remembered(master).memory?.seenAsMaster === true, 'noted');

@@ -20,9 +20,9 @@ import { until } from '../../support/agent/wait.js';
 import { versionOf } from '../../support/old-engines.js';
 
 /** Starts a sealed server with the configuration that an agent renders. */
-async function member(engine: string, strict = true, topology = 'cache', lineage = 'own') {
+async function member(engine: string, isDurable = true, topology = 'cache', lineage = 'own') {
   const me = freshAddress();
-  const context = testContext([me], { ENGINE: engine, TOPOLOGY: topology, STRICT: strict ? 'yes' : 'no' });
+  const context = testContext([me], { ENGINE: engine, TOPOLOGY: topology, HOLDS_REPLIES: isDurable ? 'yes' : 'no' });
   const { settings, accounts } = context;
   const [dir, config] = [join(settings.dataDir, 'redis'), join(settings.runDir, 'redis.conf')];
   mkdirSync(dir);
@@ -88,9 +88,9 @@ describe.each(['redis', 'valkey'])('on %s', (engine) => {
     [false, 'cache', 'other'],
     [false, 'other', 'own'],
   ])(
-    'a replica cannot log in to another data set with its password (strict: %s, name: %s, lineage: %s)',
-    async (strict, name, lineage) => {
-      const [stranger, replica] = [await member(engine, strict, name, lineage), await member(engine, strict)];
+    'a replica cannot log in to another data set with its password (isDurable: %s, name: %s, lineage: %s)',
+    async (isDurable, name, lineage) => {
+      const [stranger, replica] = [await member(engine, isDurable, name, lineage), await member(engine, isDurable)];
       await stranger.lead(1);
       await replica.follow(1, stranger.host);
       await stranger.rejects('/cache');
@@ -152,7 +152,7 @@ describe.each(['redis', 'valkey'])('on %s', (engine) => {
     expect(await server.seal()).toBe('failed');
   });
 
-  test('only strict denies role changes to the default user', async () => {
+  test('only durable denies role changes to the default user', async () => {
     const server = await member(engine);
     for (const command of ['REPLICAOF NO ONE', 'SLAVEOF NO ONE', 'FAILOVER']) {
       await expect(server.redis(...command.split(' '))).rejects.toThrow('NOPERM');

@@ -1,16 +1,11 @@
 import { connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { CONFIRM_CHANNEL } from '../../../src/contract/agent-keys.js';
-import type { EngineProcess } from '../../../src/programs/agent/state/observed-state.js';
 import type { PollNeeds } from '../../../src/programs/agent/state/orders.js';
-import { Connection } from '../../../src/redis/connection.js';
 import { freshAddress } from '../../support/agent/addresses.js';
 import { PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
 import { observedPeer, startPolling } from '../../support/agent/polling.js';
 import { type TestContext, testContext } from '../../support/agent/test-context.js';
 import { sleep, until } from '../../support/agent/wait.js';
-
-type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** Polls the servers as an agent with these needs does. */
 function watched(context: TestContext, needs: PollNeeds) {
@@ -21,65 +16,12 @@ function watched(context: TestContext, needs: PollNeeds) {
 const NOBODY = '127.0.0.99';
 
 describe('the local server', () => {
-  it('reports its role and the number of replicas that confirm writes', async () => {
+  it('reports its role', async () => {
     const server = await startServer();
-    const { seen, peers } = watched(testContext([server.host]), { own: 100, confirmed: 50 });
-    await until(() => peers.confirmed !== undefined, 'a round of WAIT');
+    const { seen } = watched(testContext([server.host]), { own: 100 });
+    await until(() => seen().contact === 'answered', 'an answer');
     expect(seen()).toMatchObject({ contact: 'answered', info: { role: 'master', loading: false } });
-    expect(peers.confirmed?.replicas).toBe(0);
     expect(seen().infoAt).toBe(seen().askedAt);
-  });
-
-  it('loses its earlier replica confirmation when its container restarts', async () => {
-    const server = await startServer();
-    const { peers } = watched(testContext([server.host]), { own: 100, confirmed: 60_000 });
-    // The same object is changed in place, as in the agent.
-    const container: Mutable<EngineProcess> = { state: 'running', since: 0 };
-    peers.setLocalProcess(container);
-    await until(() => peers.confirmed !== undefined, 'a round of WAIT');
-    container.state = 'waiting';
-    peers.setLocalProcess(container);
-    expect(peers.confirmed).toBeDefined();
-    container.state = 'running';
-    peers.setLocalProcess(container);
-    expect(peers.confirmed).toBeUndefined();
-  });
-
-  // An idle master replies four times per second. Deciding on each reply would be most of the agent's work.
-  it.each([
-    ['the number of confirming replicas is unchanged', '0', true],
-    ['too few replicas confirm', '1', false],
-  ])('wakes the agent only if it may need to act: %s', async (_, minReplicas, asleep) => {
-    const server = await startServer();
-    const context = testContext([server.host], { MIN_REPLICAS: minReplicas });
-    const { peers, told } = watched(context, { confirmed: 150, own: 60_000 });
-    await until(() => peers.confirmed !== undefined, 'a round of WAIT');
-    await sleep(100);
-    const { news, repeats } = { ...told };
-    await sleep(1500);
-    expect(told.news - news > 2).toBe(!asleep);
-    expect(told.repeats - repeats > 2).toBe(asleep);
-  });
-
-  // The channel has a subscriber, so PUBLISH would return 1. There is no replica, so WAIT returns 0.
-  it('sends only the WAIT reply in a confirmation round, not the PUBLISH reply', async () => {
-    const server = await startServer();
-    const listener = Connection.open({ host: server.host, port: PORT, password: PASSWORD });
-    onTestFinished(() => listener.close());
-    await listener.send(['SUBSCRIBE', CONFIRM_CHANNEL]);
-    const { peers } = watched(testContext([server.host], { MIN_REPLICAS: '1' }), { own: 60_000, confirmed: 50 });
-    const counts = new Set<number | undefined>();
-    let rounds = 0;
-    for (let last = -Infinity; rounds < 5; await sleep(2)) {
-      const { confirmed } = peers;
-      if (confirmed === undefined || confirmed.askedAt === last) continue;
-      last = confirmed.askedAt;
-      counts.add(confirmed.replicas);
-      rounds++;
-    }
-    expect([...counts]).toEqual([0]);
-    // PUBLISH was executed, although its reply was suppressed.
-    expect(String(await server.redis('INFO', 'commandstats'))).toMatch(/cmdstat_publish:calls=[5-9]/);
   });
 
   it('is marked refused without polling when killed, and is reconnected soon after it restarts', async () => {
@@ -143,13 +85,13 @@ describe('the local server', () => {
     ['neither', { password: 'new', accepted: 'newer' }, 'denied'],
   ])('is classified correctly if it accepts %s password of the pod (case %#)', async (_, passwords, contact) => {
     const server = await startServer();
-    const { seen } = watched(testContext([server.host], {}, passwords), { own: 50, confirmed: 50 });
+    const { seen } = watched(testContext([server.host], {}, passwords), { own: 50 });
     await until(() => seen().contact === contact, contact);
   });
 
   it('keeps replying on existing connections at maxclients', async () => {
     const server = await startServer({}, '--maxclients', '10');
-    const { seen, now } = watched(testContext([server.host]), { own: 50, confirmed: 50 });
+    const { seen, now } = watched(testContext([server.host]), { own: 50 });
     await until(() => seen().contact === 'answered', 'an answer');
     const sockets = Array.from({ length: 20 }, () => connect(PORT, server.host).on('error', () => {}));
     onTestFinished(() => {
@@ -170,26 +112,10 @@ describe('the local server', () => {
     await until(() => seen().contact === 'busy', 'busy');
   });
 
-  it('keeps replying to INFO while a write pause blocks PUBLISH', async () => {
-    const server = await startServer();
-    const { seen, peers, now } = watched(testContext([server.host]), { own: 50, confirmed: 50 });
-    await until(() => peers.confirmed !== undefined, 'a round of WAIT');
-    await server.redis('CLIENT', 'PAUSE', '60000', 'WRITE');
-    const pausedAt = now();
-    await until(() => now() - (peers.confirmPendingSince ?? now()) > 500, 'PUBLISH waits');
-    expect(peers.confirmPendingSince).toBeGreaterThan(pausedAt - 100);
-    const waitingAt = now();
-    await until(() => seen().infoAt > waitingAt, 'it goes on answering');
-    expect(seen().pendingSince ?? Infinity).toBeGreaterThan(waitingAt);
-    expect(peers.confirmPendingSince).toBeLessThan(waitingAt);
-    await server.redis('CLIENT', 'UNPAUSE');
-    await until(() => peers.confirmPendingSince === undefined, 'PUBLISH is answered');
-  });
-
   it('stays reachable when all normal clients are killed', async () => {
     const server = await startServer();
-    const { seen, peers } = watched(testContext([server.host]), { own: 20, confirmed: 20 });
-    await until(() => peers.confirmed !== undefined, 'a round of WAIT');
+    const { seen } = watched(testContext([server.host]), { own: 20 });
+    await until(() => seen().contact === 'answered', 'an answer');
     const contacts = new Set<string>();
     const timer = setInterval(() => contacts.add(seen().contact), 1);
     await server.redis('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');

@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os';
 import { onTestFinished, vi } from 'vitest';
 import { freePort } from '../../support/free-port.js';
 import { PlainServer, type Program } from '../mover/support/plain-server.js';
-import { run } from './wait-programs.js';
+import { run } from './run.js';
 
 export async function started(program: Program, config: readonly string[]): Promise<PlainServer> {
   const server = await PlainServer.start(program, { password: 'secret', config });

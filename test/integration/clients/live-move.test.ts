@@ -17,7 +17,7 @@ import { clientOf, engineOf, searchPathOf } from '../engines/support.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { cliOf, startCluster } from './cluster.js';
-import { run } from './wait-programs.js';
+import { run } from './run.js';
 
 const { REDIS_SHAKE = '' } = process.env;
 const KEYS = 1_000_000;
@@ -90,7 +90,7 @@ async function startShake(values: Record<string, string>, env: Record<string, st
 }
 
 it.for([
-  ['redis 8.8', Profile.STRICT, 6379],
+  ['redis 8.8', Profile.ASYNC, 6379],
   ['valkey 8.1', Profile.DURABLE, 6381],
 ] as const)(
   'RedisShake moves a million keys of %s to a cluster under load',

@@ -7,11 +7,10 @@ import { MASTER_PROXY_PORT } from '../../../src/contract/ports.js';
 import { Profile } from '../../../src/index.js';
 import { read } from '../../repository/docs/support/pages.js';
 import { temporary } from '../../support/agent/engine.js';
-import { barePair, engineOf, SOON, untilInfo } from '../engines/support.js';
-import { PROGRAMS } from '../mover/support/plain-server.js';
+import { SOON } from '../engines/support.js';
 import { hasHaproxy, RehearsedProxy } from '../topology/support/proxy.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
-import { run } from './wait-programs.js';
+import { run } from './run.js';
 
 const GLIDE = '@valkey/valkey-glide';
 
@@ -19,32 +18,6 @@ const GLIDE = '@valkey/valkey-glide';
 function recipe(heading: string): string {
   return /```\w+\n(.*?)\n```/s.exec(read('docs/clients.md').split(`# ${heading}\n`)[1] ?? '')?.[1] ?? '';
 }
-
-it.for(PROGRAMS.filter((program) => engineOf(program).isAtLeast('7.2')))(
-  'the recipe for WAITAOF confirms a write from disk on $name',
-  async (program, { annotate }) => {
-    const { master, replica, client } = await barePair(program, '--appendonly', 'yes', '--appendfsync', 'always');
-    await master.ask('CONFIG', 'SET', 'appendonly', 'yes', 'appendfsync', 'always');
-    await client.ask('WAITAOF', '1', '1', '0');
-    await untilInfo(master, 'aof_rewrite_in_progress:0');
-    const commands = recipe('Confirm a write from disk').split('\n');
-    const send = async (lines: string[]) =>
-      (await Promise.all(lines.map((line) => client.execute(line.split(' '))))).at(-1);
-    const median = async (lines: string[]) => {
-      const results = [];
-      while (results.length < 7) {
-        const startedAt = performance.now();
-        results.push({ reply: await send(lines), ms: Math.round(performance.now() - startedAt) });
-      }
-      return results.sort((one, other) => one.ms - other.ms)[3];
-    };
-    const [fast, slow] = [await median(commands), await median(commands.filter((line) => !line.startsWith('WAIT ')))];
-    await annotate(`${fast?.ms} ms, and ${slow?.ms} ms without WAIT`);
-    expect(fast?.reply).toEqual([1, 1]);
-    await replica.ask('CONFIG', 'SET', 'appendonly', 'no');
-    expect(await send(commands)).toEqual([1, 0]);
-  },
-);
 
 it.skipIf(!hasHaproxy)(
   'the recipe for Valkey Glide follows a switchover and a crash',
@@ -54,7 +27,7 @@ it.skipIf(!hasHaproxy)(
     await run(['npm', 'install', '--ignore-scripts', '--prefix', folder, `${GLIDE}@2.5.2`], folder).catch(() =>
       skip('Valkey Glide is not available'),
     );
-    const props = { access: { master: true }, profile: Profile.STRICT };
+    const props = { access: { master: true }, profile: Profile.DURABLE };
     const { rehearsal, master } = await healthyRehearsal(props);
     const { password } = rehearsal.endpoints;
     const proxy = await RehearsedProxy.of(objectsOf(props), rehearsal);

@@ -16,7 +16,7 @@ import { PROGRAMS } from '../mover/support/plain-server.js';
 import { acknowledged } from '../topology/support/master-terms.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { cliOf, startCluster, started } from './cluster.js';
-import { run } from './wait-programs.js';
+import { run } from './run.js';
 
 const KEYS = 300;
 /** The Go client is downloaded and compiled first. */
@@ -29,7 +29,7 @@ describe.each(PROGRAMS)('$name', (program) => {
   it('loses no confirmed write in a switchover or a crash with I/O threads', async () => {
     const engine = program.name.startsWith('valkey') ? Engine.valkey() : undefined;
     const searchPath = [dirname(program.path), process.env.PATH].join(delimiter);
-    const props = { engine, profile: Profile.STRICT, ioThreads: 2, resources: { redis: { cpu: '2' } } };
+    const props = { engine, profile: Profile.DURABLE, ioThreads: 2, resources: { redis: { cpu: '2' } } };
     const { rehearsal, master } = await healthyRehearsal(props, { searchPath });
     expect(await rehearsal.view.redis(master, 'CONFIG', 'GET', 'io-threads')).toEqual(['io-threads', '2']);
     const writer = rehearsal.writer({ confirm: true });

@@ -14,7 +14,7 @@ const SYNCED_AOF = ['--appendonly', 'yes', '--appendfsync', 'always'];
 describe.each(PROGRAMS)('$name', (program) => {
   const engine = engineOf(program);
 
-  it('WAIT counts only replicas that have applied the last write or message (strict, the fence)', async () => {
+  it('WAIT counts only replicas that have applied the last write or message (durable)', async () => {
     const { replica, client } = await barePair(program);
     for (const command of ['SET', 'PUBLISH', 'SPUBLISH']) {
       await replica.ask('CLIENT', 'PAUSE', '60000', 'WRITE');
@@ -26,7 +26,7 @@ describe.each(PROGRAMS)('$name', (program) => {
   });
 
   if (engine.isAtLeast(OLDEST_VERSION[engine.kind])) {
-    it('WAITAOF counts only replicas that have the write on disk (strict, durable)', async () => {
+    it('WAITAOF counts only replicas that have the write on disk (durable)', async () => {
       const { replica, client } = await barePair(program);
       expect(await client.ask('WAITAOF', '0', '1', '100')).toEqual([0, 0]);
       await replica.ask('CONFIG', 'SET', 'appendonly', 'yes', 'appendfsync', 'always');

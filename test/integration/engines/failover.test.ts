@@ -15,7 +15,7 @@ describe.each(PROGRAMS)('$name', (program) => {
     });
     return;
   }
-  const profiles = [Profile.CACHE, Profile.ASYNC, Profile.STRICT];
+  const profiles = [Profile.CACHE, Profile.ASYNC];
   if (engine.isAtLeast(OLDEST_DURABLE_VERSION[engine.kind])) profiles.push(Profile.DURABLE);
 
   for (const profile of profiles) {

@@ -18,7 +18,7 @@ async function expectWrite({ view }: Rehearsal, pod: string): Promise<void> {
 }
 
 it.for<[string, RedisSentinelProps, string[]]>([
-  ['strict', { profile: Profile.STRICT }, APPEND],
+  ['durable', { profile: Profile.DURABLE }, APPEND],
   ['cache', { profile: Profile.CACHE }, IN_SCRIPT],
   ['snapshots', { persistence: Persistence.of({ snapshots: { save: ['900 1'] } }) }, APPEND],
 ])(

@@ -38,7 +38,7 @@ function untilReported(rehearsal: Rehearsal, command: string) {
 it.for<[string, RedisSentinelProps]>([
   ['async', {}],
   ['cache', { profile: Profile.CACHE }],
-  ['strict', { profile: Profile.STRICT }],
+  ['durable', { profile: Profile.DURABLE }],
   ['Valkey', { engine: Engine.valkey() }],
 ])(
   'a repeated command that the replicas reject stops no server, and is reported by name: %s',

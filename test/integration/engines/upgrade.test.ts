@@ -83,7 +83,7 @@ function startApplication({ endpoints }: Rehearsal, names: readonly string[], du
 }
 
 it.for([
-  ['redis 7.2', 'redis 8.8', Profile.STRICT],
+  ['redis 7.2', 'redis 8.8', Profile.ASYNC],
   ['redis 7.4', 'redis 8.8', Profile.DURABLE],
   ['valkey 8', 'valkey 9.1', Profile.DURABLE],
 ] as const)(

@@ -66,7 +66,7 @@ async function loadOf(rehearsal: Rehearsal, master: string) {
 }
 
 it('the load program records a failover without split brain', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const finish = await loadOf(rehearsal, master);
   const from = Date.now();
   rehearsal.killServer(master);
@@ -110,13 +110,10 @@ it('the load program detects split brain when a hung master resumes and accepts 
   expect(found.staleReads).toEqual([]);
 });
 
-it('the load program shows that a hung strict master accepts at most the write that was in flight', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+it('the load program shows that a hung master acknowledges no write after its successor', async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const found = await hang(rehearsal, master, true);
-  // A resumed server processes its pending requests before it checks its replicas. The pinned writer has at most one
-  // pending.
-  expect(found.twoMasters.ms).toBe(0);
-  expect(found.twoMasters.writes).toBeLessThanOrEqual(1);
+  expect(found.twoMasters).toMatchObject({ ms: 0, writes: 0 });
   expect(found.lostConfirmed).toEqual([]);
 });
 

@@ -21,7 +21,7 @@ import {
 test('a cutover, a rollback and a second cutover lose nothing, and restore only the removed permissions', {
   tags: 'quick',
 }, async () => {
-  const [source, rehearsal] = await Promise.all([server(), receivingTopology({ profile: Profile.STRICT })]);
+  const [source, rehearsal] = await Promise.all([server(), receivingTopology({ profile: Profile.DURABLE })]);
   const target = podOf(rehearsal);
   const writeAs = (user: string, password: string) => query({ ...source.endpoint, user, password }, 'SET', 'a', '1');
   await fillWithAll(source);
@@ -66,7 +66,7 @@ test('a topology migrates out across a failover and back', {
 }, async () => {
   const [target, { rehearsal, master: first }] = await Promise.all([
     server(),
-    healthyRehearsal({ profile: Profile.STRICT }),
+    healthyRehearsal({ profile: Profile.DURABLE }),
   ]);
   const writer = rehearsal.writer({ perSecond: 100, confirm: true });
   const migration = await new RunningMover(rehearsal, target, 'to').until('following');
@@ -91,7 +91,7 @@ test('a migration out resumes from a replica that was behind the copy at a failo
 }, async () => {
   const [target, { rehearsal, master: first }] = await Promise.all([
     server(),
-    healthyRehearsal({ profile: Profile.STRICT }),
+    healthyRehearsal({ profile: Profile.DURABLE }),
   ]);
   const lagging = rehearsal.servers.find((pod) => pod !== first) as string;
   rehearsal.freeze(lagging);

@@ -52,7 +52,6 @@ describe('an in-place restore', () => {
   });
 
   it.each<[string, RedisSentinelProps]>([
-    ['strict', { profile: Profile.STRICT }],
     ['durable', { profile: Profile.DURABLE }],
     ['separate Sentinels', { sentinels: Sentinels.separate({ count: 3 }) }],
   ])(
@@ -93,7 +92,7 @@ describe('an in-place restore', () => {
   });
 
   it('is abandoned if only a lost master had recorded it', { tags: 'long' }, async () => {
-    const { rehearsal, master } = await withOldData({ profile: Profile.STRICT });
+    const { rehearsal, master } = await withOldData({ profile: Profile.DURABLE });
     const { id } = await incarnationOf(rehearsal, master);
     const others = rehearsal.servers.filter((pod) => pod !== master);
     for (const pod of others) rehearsal.signalAgent(pod, 'SIGSTOP');
@@ -109,7 +108,7 @@ describe('an in-place restore', () => {
   });
 
   it('repairs a topology that has lost too much data to elect a master', { tags: 'long' }, async () => {
-    const [{ rehearsal }, backup] = await Promise.all([withOldData({ profile: Profile.STRICT }), backupWithKeys(2)]);
+    const [{ rehearsal }, backup] = await Promise.all([withOldData({ profile: Profile.DURABLE }), backupWithKeys(2)]);
     const options = await inPlaceOptions(rehearsal, backup);
     await crashAll(rehearsal);
     for (const pod of ['cache-0', 'cache-1']) rehearsal.loseVolume(pod);
@@ -123,7 +122,7 @@ describe('an in-place restore', () => {
 
   it('keeps the files of a lost master, which may have writes that the dump lacks', { tags: 'long' }, async () => {
     const [{ rehearsal, master }, backup] = await Promise.all([
-      withOldData({ profile: Profile.STRICT }),
+      withOldData({ profile: Profile.DURABLE }),
       backupWithKeys(2),
     ]);
     const options = await inPlaceOptions(rehearsal, backup);

@@ -26,7 +26,7 @@ export function programFor({ engine, version }: WrittenBy): Program {
 /** Today's profile for each name in the fixtures. */
 const PROFILES: Readonly<Record<string, Profile>> = {
   default: Profile.ASYNC,
-  strict: Profile.STRICT,
+  strict: Profile.DURABLE,
   durable: Profile.DURABLE,
 };
 

@@ -6,7 +6,7 @@ import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 it('the topology keeps running while the agents are down, and restarted agents resume their work', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const epoch = await epochOf(rehearsal, master);
   const writer = rehearsal.writer({ confirm: true });
   await acknowledged(rehearsal, writer, 100);
@@ -29,7 +29,7 @@ it('the topology keeps running while the agents are down, and restarted agents r
 });
 
 it('the other agents replace a killed master whose agent is down or hung, and no confirmed write is lost', async () => {
-  const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.DURABLE });
   const writer = rehearsal.writer({ confirm: true });
   await acknowledged(rehearsal, writer, 100);
   await rehearsal.container(first, 'agent').terminate(0);

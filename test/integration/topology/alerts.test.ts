@@ -14,7 +14,7 @@ import { repeatDuringTest } from './support/repeat.js';
 
 const PROPS: RedisSentinelProps = {
   namespace: 'shop',
-  profile: Profile.STRICT,
+  profile: Profile.DURABLE,
   memory: Size.mebibytes(128),
   // `writeMuch` is sized for these two limits.
   maxmemory: Maxmemory.percent(65),
@@ -116,11 +116,11 @@ it.runIf(PROMETHEUS)(
 
     // Isolate the master.
     for (const pod of [stalled, away]) rehearsal.freeze(pod);
-    await prometheus.fire('Fenced', 'WritesRefused', 'NoSentinelMajority');
+    await prometheus.fire('WritesRefused', 'NoSentinelMajority');
     for (const pod of [stalled, away]) rehearsal.thaw(pod);
     master = await rehearsal.healthy();
 
-    // Create a second master while the Sentinels are stopped. In `strict`, that takes an administrator who changes the ACL.
+    // Create a second master while the Sentinels are stopped. In `durable`, that takes an administrator who changes the ACL.
     const [second = ''] = rehearsal.servers.filter((pod) => pod !== master);
     for (const pod of rehearsal.sentinels) rehearsal.killServer(pod, 'SIGSTOP', 'sentinel');
     await rehearsal.view.redis(second, 'ACL', 'DELUSER', 'agent:local');

@@ -21,8 +21,8 @@ function run(rehearsal: Rehearsal, pod: string, script: string, seconds: number)
   return ask({ ...server, ...login }, ['EVAL', script, '0', String(seconds)], 60_000);
 }
 
-it('neither kills nor fails over a strict master that runs a long script', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+it('neither kills nor fails over a durable master that runs a long script', async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const epoch = await epochOf(rehearsal, master);
   const watchful = async () => {
     const views = await Promise.all(rehearsal.pods.map((pod) => rehearsal.view.sentinelView(pod)));

@@ -6,9 +6,9 @@ import { SOON, stoppedWithOneBehind } from './support/all-stopped.js';
 import { ALL, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
-it('strict promotes the most up-to-date server if the last master does not return, even with a lead below 1 s', async () => {
+it('durable promotes the most up-to-date server if the last master does not return, even with a lead below 1 s', async () => {
   const [ahead, behind] = ['cache-2', 'cache-1'];
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE }, SOON);
   expect(master).toBe('cache-0');
   await stoppedWithOneBehind(rehearsal, master, ahead, behind);
   rehearsal.start([behind, ahead]);

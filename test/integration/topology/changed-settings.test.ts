@@ -21,7 +21,7 @@ async function changesIn({ endpoints }: Rehearsal, pod: string): Promise<string[
 }
 
 it('restores and reports the settings that a client has changed, except in a pod that keeps them', async () => {
-  const { rehearsal, master } = await startWithUsers({ profile: Profile.STRICT });
+  const { rehearsal, master } = await startWithUsers({ profile: Profile.DURABLE });
   const { view } = rehearsal;
   const [keeping = '', untouched = ''] = rehearsal.servers.filter((pod) => pod !== master);
   const keepFile = join(rehearsal.container(keeping, 'agent').plan.env.RUN_DIR ?? '', 'keep-settings');
@@ -61,7 +61,7 @@ it('restores and reports the settings that a client has changed, except in a pod
 }, 120_000);
 
 it.each(['auth-pass', 'auth-user'])('restores %s of a Sentinel that can no longer log in', async (name) => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const [pod = ''] = rehearsal.sentinels;
   await rehearsal.view.sentinel(pod, 'SENTINEL', 'SET', 'mymaster', name, 'mistyped');
   await untilLogged(rehearsal, `setting-restored setting=${name}`, [pod], RESTORED_WITHIN_MS);
@@ -70,7 +70,7 @@ it.each(['auth-pass', 'auth-user'])('restores %s of a Sentinel that can no longe
 });
 
 it('restores the master and its epoch after SENTINEL REMOVE on all Sentinels', { timeout: 180_000 }, async () => {
-  const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.DURABLE });
   // A Sentinel without state would name the first server.
   await rehearsal.replacePod(first);
   const master = await rehearsal.healthy();

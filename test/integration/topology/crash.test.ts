@@ -10,7 +10,7 @@ import { healthyRehearsal } from './support/rehearsed.js';
 it('fails over immediately after a kill and switches over before a planned stop, under full load (BusyBox)', {
   tags: 'quick',
 }, async () => {
-  const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.STRICT }, { shell: 'busybox' });
+  const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.DURABLE }, { shell: 'busybox' });
   const writer = rehearsal.writer({ perSecond: 0, confirm: true });
   await acknowledged(rehearsal, writer, 500);
   const epoch = await epochOf(rehearsal, first);

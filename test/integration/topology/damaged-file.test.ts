@@ -13,7 +13,7 @@ import { appendOnlyFile, cut, imitateLaterRelease, onVolume, overwriteMiddle } f
 
 /** Starts a topology in which every server has data in both its base and its incremental AOF file. */
 async function withBases(environment = {}): Promise<{ rehearsal: Rehearsal; master: string }> {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, environment);
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE }, environment);
   await populate(rehearsal, master, 5000);
   for (const pod of rehearsal.servers) await rewrite(rehearsal, pod);
   await fill(rehearsal, master);

@@ -73,7 +73,7 @@ it.each<[string, RedisSentinelProps]>([
   ['cannot defragment', { redisConfig: { activedefrag: false } }],
   ['may defragment', { engine: SERVERS.at(-1)?.engine }],
   ['evicts only keys with a TTL', { maxmemoryPolicy: 'volatile-lru', redisConfig: { activedefrag: false } }],
-  ['is strict', { profile: Profile.STRICT, redisConfig: { activedefrag: false } }],
+  ['is durable', { profile: Profile.DURABLE, redisConfig: { activedefrag: false } }],
 ])('a store that %s accepts larger values after half of its keys were deleted', { tags: 'long' }, async (_, props) => {
   const searchPath = props.engine && SERVERS.at(-1)?.searchPath;
   const { rehearsal, master } = await healthyRehearsal({ memory: Size.mebibytes(256), ...props }, { searchPath });

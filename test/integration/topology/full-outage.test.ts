@@ -13,7 +13,7 @@ import { untilServed, valuesOf, writeTo } from './support/values.js';
 it('restores the last master and all data after a full outage, even if a replica has lost its volume', {
   tags: 'quick',
 }, async () => {
-  const { rehearsal, master } = await moved(Profile.STRICT);
+  const { rehearsal, master } = await moved(Profile.DURABLE);
   await crashAll(rehearsal);
   rehearsal.start();
   expect(await rehearsal.healthy()).toBe(master);
@@ -27,7 +27,7 @@ it('restores the last master and all data after a full outage, even if a replica
 });
 
 it('does not start the first server empty if it lost its volume in a full outage', { tags: 'long' }, async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   expect(master).toBe('cache-0');
   await fill(rehearsal, master);
   // A manual promotion is refused while there is a master.
@@ -42,7 +42,7 @@ it('does not start the first server empty if it lost its volume in a full outage
 it('promotes an empty server only if no reachable server has data, and keeps the files of one that returns', {
   tags: 'long',
 }, async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   await fill(rehearsal, master);
   const keys = await rehearsal.view.redis(master, 'DBSIZE');
   await crashAll(rehearsal);

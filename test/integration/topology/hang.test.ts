@@ -3,13 +3,11 @@ import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { timesLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
-import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';
+import { acknowledged, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 
-it('kills a hung strict master before the failover, but not one that stalls for less than max-lag', {
-  tags: 'quick',
-}, async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+it('replaces a hung master, but not one that stalls for less than downAfter', { tags: 'quick' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal();
   for (let round = 0; round < 2; round++) {
     rehearsal.killServer(master, 'SIGSTOP');
     await sleep(1000);
@@ -17,28 +15,22 @@ it('kills a hung strict master before the failover, but not one that stalls for 
     await sleep(500);
   }
   expect(await rehearsal.view.role(master)).toBe('master');
-  expect(timesLogged(rehearsal, master, 'server-killed')).toBe(0);
 
-  const epoch = await epochOf(rehearsal, master);
-  const writer = rehearsal.writer({ confirm: true });
+  const writer = rehearsal.writer();
   await acknowledged(rehearsal, writer, 200);
   rehearsal.killServer(master, 'SIGSTOP');
   const heir = await rehearsal.masterOtherThan(master);
-  expect(await rehearsal.healthy()).toBe(heir);
-  // A killed master cannot resume, so its agent fails over before the Sentinels have marked it as down.
-  expect(timesLogged(rehearsal, master, 'server-killed')).toBe(1);
-  expect(timesLogged(rehearsal, master, 'reason=server-exited oldMaster=')).toBe(1);
-  expect(await epochOf(rehearsal, heir)).toBe(epoch + 1);
   await acknowledged(rehearsal, writer, 100);
-  // A master can hang after it has replied to a write, but before it has sent that write to a replica.
-  expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
-  expect(masterTerms(writer.acks.filter(({ confirmed }) => confirmed))).toEqual([master, heir]);
+  rehearsal.killServer(master, 'SIGCONT');
+  expect(await rehearsal.healthy()).toBe(heir);
+  await acknowledged(rehearsal, writer, 100);
+  expect(await writer.report()).toMatchObject({ lost: 0 });
   expect(masterTerms(writer.acks)).toEqual([master, heir]);
 });
 
 // Regression test: while the servers were still starting, the Sentinels began a failover that found no replica. They
 // then started no other for twice failover-timeout (20 s).
-it('leaves a hung non-strict master to Sentinel, even soon after a slow start, and demotes it when it resumes', {
+it('leaves a hung master of a cache to Sentinel, even soon after a slow start, and demotes it when it resumes', {
   tags: 'long',
 }, async () => {
   const rehearsal = await rehearsed({ profile: Profile.CACHE });

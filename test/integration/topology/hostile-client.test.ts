@@ -6,7 +6,7 @@ import { healthyRehearsal } from './support/rehearsed.js';
 import { sendAs } from './support/users.js';
 
 it('keeps the master and its data after an administrator has announced a non-member to the Sentinels', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const send = (...command: string[]) =>
     sendAs(rehearsal, 'server', master, rehearsal.endpoints.adminOf(master), command);
   expect(await send('SET', 'order', '1')).toMatchObject({ reply: 'OK' });

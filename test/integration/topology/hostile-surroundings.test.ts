@@ -63,7 +63,7 @@ it(
 );
 
 it('a server waits with its data while its files cannot be kept', TIMEOUT, async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   await addKeys(rehearsal, master, 'old', 100);
   await rehearsal.view.redis(master, 'SAVE');
   copyFileSync(onVolume(rehearsal, master, 'redis/dump.rdb'), onVolume(rehearsal, master, 'redis/replaced-old.rdb'));
@@ -88,7 +88,7 @@ it('a server waits with its data while its files cannot be kept', TIMEOUT, async
 
 it('without a password, a report with a huge epoch is rejected, and failover still works', TIMEOUT, async () => {
   const { rehearsal, master } = await healthyRehearsal({
-    profile: Profile.STRICT,
+    profile: Profile.DURABLE,
     auth: Auth.none(),
     allowInsecureAuth: true,
   });

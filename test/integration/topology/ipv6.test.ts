@@ -61,7 +61,7 @@ async function addLocalAddresses(rehearsal: Rehearsal): Promise<void> {
 const TOPOLOGIES: Record<string, RedisSentinelProps> = {
   async: {},
   durable: { profile: Profile.DURABLE },
-  ...(hasOpenssl() && { 'strict with TLS': { profile: Profile.STRICT, tls: Tls.fromSecret() } }),
+  ...(hasOpenssl() && { 'durable with TLS': { profile: Profile.DURABLE, tls: Tls.fromSecret() } }),
 };
 
 it.skipIf(!canAddAddresses).each(Object.entries(TOPOLOGIES))(

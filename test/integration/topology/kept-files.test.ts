@@ -28,7 +28,7 @@ it('two empty pods wait for the only volume with data', async () => {
 }, 120_000);
 
 it('a crash, a planned stop and a full outage leave only covered copies', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const write = async (prefix: string) => {
     await addKeys(rehearsal, await rehearsal.healthy(), prefix, 10, rehearsal.servers);
     await sleep(2500); // Wait for a mark.

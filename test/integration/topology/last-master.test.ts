@@ -7,7 +7,7 @@ import { ALL, fill, kept, populate, rewrite } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 it('promotes another server after the timeout if the last master dies permanently while loading', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE }, SOON);
   await populate(rehearsal, master, 5000);
   await rewrite(rehearsal, master);
   await fill(rehearsal, master);

@@ -12,7 +12,7 @@ import { startWithUsers } from './support/users.js';
 
 it("status reports a client's users and settings, but not those of the agents", { timeout: 120_000 }, async () => {
   const { rehearsal, master: first } = await startWithUsers({
-    profile: Profile.STRICT,
+    profile: Profile.DURABLE,
     verification: { compareKeys: 100 },
   });
   const drift = async () =>

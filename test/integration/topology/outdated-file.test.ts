@@ -9,8 +9,8 @@ import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { onVolume } from './support/volume.js';
 
-it('strict does not count a replica that crashed before persisting a full sync, and loses nothing when the master returns', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
+it('durable does not count a replica that crashed before persisting a full sync, and loses nothing when the master returns', async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE }, SOON);
   const [copied, healthy] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
   const noted = () => existsSync(onVolume(rehearsal, copied, 'redis.outdated'));
   await rehearsal.until(() => !noted(), 'the first copy is not written');

@@ -6,7 +6,7 @@ import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';
 import { accepting, NEW, OLD, roll, startWithOld } from './support/passwords.js';
 
 it('a password rotation loses no write, and both passwords work until the rolling restart', async () => {
-  const { rehearsal, master } = await startWithOld({ profile: Profile.STRICT });
+  const { rehearsal, master } = await startWithOld({ profile: Profile.DURABLE });
   const before = rehearsal.writer({ password: OLD });
   const epoch = await epochOf(rehearsal, master);
   rehearsal.changePassword(NEW);

@@ -7,7 +7,7 @@ import { acknowledged } from './support/master-terms.js';
 import { accepting, NEW, OLD, roll, startWithOld } from './support/passwords.js';
 
 it('fails over and switches over while only one pod has the new password', async () => {
-  const { rehearsal, master } = await startWithOld({ profile: Profile.STRICT });
+  const { rehearsal, master } = await startWithOld({ profile: Profile.DURABLE });
   const writer = rehearsal.writer({ password: OLD });
   await acknowledged(rehearsal, writer, 100);
   rehearsal.changePassword(NEW);

@@ -1,16 +1,17 @@
 // @module-tag slow
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { acknowledged, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
-/** Long enough for flow control to silence the master, and for `downAfter` to pass after that. */
+/** Several times `downAfter`. */
 const PAUSE_MS = 14_000;
 
-it.for([false, true])(
-  'keeps the master and its writes while all replicas are paused (flowControl: %s)',
-  async (flowControl) => {
-    const { rehearsal, master } = await healthyRehearsal({ writeSafety: { flowControl } });
+it.for(['ASYNC', 'DURABLE'] as const)(
+  'keeps the master and its writes while all replicas are paused (%s)',
+  async (profile) => {
+    const { rehearsal, master } = await healthyRehearsal({ profile: Profile[profile] });
     const writer = rehearsal.writer({ writers: 2, perSecond: 20 });
     await acknowledged(rehearsal, writer, 40);
     for (const replica of rehearsal.servers.filter((pod) => pod !== master))

@@ -33,7 +33,6 @@ const THROUGH_RELAY = {
 };
 const SNAPSHOTS = { persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) };
 const VARIANTS: [string, RedisSentinelProps][] = [
-  ['strict', { profile: Profile.STRICT }],
   ['durable', { profile: Profile.DURABLE }],
   ['snapshots', SNAPSHOTS],
   ['Valkey', { engine: Engine.valkey() }],
@@ -149,7 +148,7 @@ async function switchBackAndForth(rehearsal: Rehearsal, one: string, other: stri
 
 it.for<[string, RedisSentinelProps, 'master' | 'replica']>([
   ['a replica', {}, 'replica'],
-  ['a strict master', { profile: Profile.STRICT }, 'master'],
+  ['a durable master', { profile: Profile.DURABLE }, 'master'],
   ['a replica with snapshots', SNAPSHOTS, 'replica'],
 ])('reports no copy of %s that returns after four switchovers', LONG, async ([, props, role]) => {
   const { rehearsal, ...pods } = await started(props);

@@ -8,7 +8,7 @@ import { acknowledged, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 
 it('moves the master at most twice in a rolling restart, and loses nothing', { tags: 'quick' }, async () => {
-  const { rehearsal } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal } = await healthyRehearsal({ profile: Profile.DURABLE });
   const writer = rehearsal.writer();
   await acknowledged(rehearsal, writer, 100);
   // A StatefulSet replaces its pods in reverse order.
@@ -23,7 +23,7 @@ it('moves the master at most twice in a rolling restart, and loses nothing', { t
 
 const PROFILES = [
   ['async', Profile.ASYNC],
-  ['strict', Profile.STRICT],
+  ['durable', Profile.DURABLE],
 ] as const;
 
 it.for(PROFILES)('gives up the switchover at once if all replicas are stopping: %s', async ([, profile]) => {
@@ -52,7 +52,7 @@ it.for(PROFILES)('loses nothing if all pods are deleted together: %s', { tags: '
 });
 
 it('keeps the only replica running until another is in sync', { tags: 'long' }, async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const [away, needed] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
   await rehearsal.deletePod(away);
   const deleted = rehearsal.deletePod(needed);

@@ -7,15 +7,12 @@ import { acknowledged, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { onVolume } from './support/volume.js';
 
-it.for([
-  ['strict', Profile.STRICT],
-  ['durable', Profile.DURABLE],
-] as const)(
+it.for([['durable', Profile.DURABLE]] as const)(
   '%s turns SENTINEL FAILOVER into a switchover that loses no write, and denies REPLICAOF',
   { tags: 'quick' },
   async ([, profile]) => {
     const { rehearsal, master } = await healthyRehearsal({ profile });
-    const writer = rehearsal.writer({ confirm: profile === Profile.STRICT, timeoutMs: 10_000 });
+    const writer = rehearsal.writer({ timeoutMs: 10_000 });
     await acknowledged(rehearsal, writer, 200);
     await expect(rehearsal.view.redis('cache-1', 'REPLICAOF', 'NO', 'ONE')).rejects.toThrow('NOPERM');
     // A Sentinel refuses until its next INFO poll has shown it a promotable replica.
@@ -47,7 +44,7 @@ it('does not promote a lagging replica when the master crashes during the replac
 });
 
 it('restarts a running replica whose record is damaged, and keeps the master', { tags: 'long' }, async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   await fill(rehearsal, master);
   await rehearsal.container('cache-1', 'agent').terminate(0);
   writeFileSync(onVolume(rehearsal, 'cache-1', 'epoch'), Buffer.alloc(512));
@@ -58,7 +55,7 @@ it('restarts a running replica whose record is damaged, and keeps the master', {
 });
 
 it('replaces the data of a replica that a client has made writable', { tags: 'long' }, async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   await fill(rehearsal, master);
   await rehearsal.view.redis('cache-1', 'CONFIG', 'SET', 'replica-read-only', 'no');
   await untilLogged(rehearsal, 'reason=replica-was-writable', ['cache-1'], 20_000);

@@ -7,7 +7,7 @@ import { PlainClient } from './support/plain-client.js';
 import { hasHaproxy, RehearsedProxy } from './support/proxy.js';
 import { healthyRehearsal, objectsOf, rehearsed } from './support/rehearsed.js';
 
-const PROPS = { access: { master: true, read: true }, profile: Profile.STRICT };
+const PROPS = { access: { master: true, read: true }, profile: Profile.DURABLE };
 /**
  * How much longer the outage may be through the proxy than for a Sentinel client, in milliseconds. It allows for a busy
  * machine.
@@ -67,7 +67,7 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
       const next = await rehearsal.masterOtherThan(master);
       expect(await rehearsal.healthy()).toBe(next);
       await rehearsal.until(async () => (await proxy.states('master'))[master] !== 'UP', 'the old master has its role');
-      // A client can reach the new master before a replica has connected, and strict rejects all writes until then.
+      // A client can reach the new master before a replica has connected, and durable rejects all writes until then.
       for (const error of plain.errors) expect(error).toMatch(/^NOREPLICAS /);
       plain.errors.clear();
       const count = plain.acks.length;
@@ -81,7 +81,7 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
     expect(plain.connections).toBeGreaterThan(2);
   });
 
-  it('stays routed to the master while its agent is down, and is disconnected from a fenced master', {
+  it('stays routed to the master while its agent is down, and is disconnected from an isolated master', {
     tags: 'long',
   }, async () => {
     const { rehearsal, master, proxy, client } = await proxied();
@@ -108,11 +108,11 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
     expect(plain.connections).toBe(connections);
 
     for (const pod of rehearsal.servers.filter((pod) => pod !== master)) rehearsal.freeze(pod);
-    await rehearsal.until(async () => (await state('master')) === 'MAINT', 'the fenced master is led to');
+    await rehearsal.until(async () => (await state('master')) === 'MAINT', 'the proxy routes to the isolated master');
     await rehearsal.until(() => plain.connections > connections, 'its client was not cut off');
     for (const pod of rehearsal.servers.filter((pod) => pod !== master)) rehearsal.thaw(pod);
     await rehearsal.healthy();
-    await writesOn('after the fence');
+    await writesOn('after the partition');
     await plain.stop();
   });
 
@@ -153,7 +153,7 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
       reply: ['slave', expect.anything(), 6379, 'connected', expect.anything()],
     });
     const replicas = rehearsal.servers.filter((pod) => pod !== master);
-    // Keep their Sentinels running. Without a Sentinel majority, the master would be fenced.
+    // Keep their Sentinels running. Without a Sentinel majority, the master would turn its clients away.
     for (const pod of replicas) rehearsal.killServer(pod, 'SIGSTOP');
     await rehearsal.until(async () => {
       const outcome = await roleRead();

@@ -7,7 +7,7 @@ import { healthyRehearsal } from './support/rehearsed.js';
 
 it.for([
   ['a cache', Profile.CACHE],
-  ['a lost volume', Profile.STRICT],
+  ['a lost volume', Profile.DURABLE],
 ] as const)(
   'a replica refuses reads until its first sync, but not afterwards: %s',
   { timeout: 120_000 },
@@ -19,7 +19,7 @@ it.for([
     await fill(rehearsal, master);
     await view.redis(master, 'CONFIG', 'SET', 'rdb-key-save-delay', '20000');
     await rehearsal.crashPod(replica);
-    if (profile === Profile.STRICT) rehearsal.loseVolume(replica);
+    if (profile === Profile.DURABLE) rehearsal.loseVolume(replica);
     rehearsal.start([replica]);
     const replies = new Set<unknown>();
     const read = () => view.redis(replica, 'GET', key).catch(String);

@@ -24,7 +24,7 @@ const TIMEOUT_MS = 120_000;
 it('elects another server if the head loses its volume in the middle of the promotion', {
   timeout: TIMEOUT_MS,
 }, async () => {
-  const rehearsal = await receivingRehearsal({ profile: Profile.STRICT });
+  const rehearsal = await receivingRehearsal({ profile: Profile.DURABLE });
   const offset = await load(rehearsal, await startFeeder(rehearsal));
   // Without a majority of the Sentinels, the promotion stalls before the election.
   const stalled = ['cache-1', 'cache-2'].map((pod) => rehearsal.container(pod, 'sentinel'));
@@ -105,7 +105,7 @@ it('changes its password while it receives', { timeout: TIMEOUT_MS }, async () =
 });
 
 it.skipIf(!hasHaproxy)('has proxies that start early, and route clients only after the promotion', async () => {
-  const props = { ...RECEIVING, profile: Profile.STRICT, access: { master: true } };
+  const props = { ...RECEIVING, profile: Profile.DURABLE, access: { master: true } };
   const rehearsal = await receivingRehearsal(props);
   const proxy = await RehearsedProxy.of(objectsOf(props), rehearsal);
   proxy.start();

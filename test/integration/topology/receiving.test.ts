@@ -7,7 +7,7 @@ import { attachOrder, keyCounts, LOADED_KEYS, load, receivingRehearsal, startFee
 const ALL_LOADED = [LOADED_KEYS, LOADED_KEYS, LOADED_KEYS];
 
 it('is read-only while it receives, and can never be loaded again after the promotion', async () => {
-  const rehearsal = await receivingRehearsal({ profile: Profile.STRICT });
+  const rehearsal = await receivingRehearsal({ profile: Profile.DURABLE });
   const { view } = rehearsal;
   const feeder = await startFeeder(rehearsal);
   expect(await sendOrder(rehearsal, attachOrder(feeder), { password: 'wrong' })).toEqual({ code: 401 });

@@ -65,7 +65,7 @@ async function expectOperatorToChoose(rehearsal: Rehearsal, refusal: string): Pr
 it.each([
   ['truncated base files', Profile.ASYNC, truncateBase, false],
   ['a zeroed block in durable', Profile.DURABLE, zeroBlock, false],
-  ['truncated base files of a later epoch', Profile.STRICT, truncateBase, true],
+  ['truncated base files of a later epoch', Profile.DURABLE, truncateBase, true],
 ])('prefers an intact copy that lacks mostly messages to %s', TIMEOUT, async (_, profile, damage, hasSwitchover) => {
   const { rehearsal, master } = await filled(profile);
   await rehearsal.crashPod(INTACT);

@@ -142,7 +142,7 @@ it('refuses a restore at once if the master runs without a majority of the Senti
 });
 
 it('admits a new volume while another pod is missing', TIMEOUT, async () => {
-  const { rehearsal } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal } = await healthyRehearsal({ profile: Profile.DURABLE });
   const { run } = commandFor(rehearsal);
   for (const pod of ['cache-1', 'cache-2']) await rehearsal.crashPod(pod);
   rehearsal.loseVolume('cache-1');

@@ -148,7 +148,7 @@ it('the Job reports a separate Sentinel that rejects hello messages, until it ac
 });
 
 it('on a file share without directory fsync and hard links, the pods start with a warning', TIMEOUT, async () => {
-  const rehearsal = await rehearsed({ profile: Profile.STRICT });
+  const rehearsal = await rehearsed({ profile: Profile.DURABLE });
   surround(rehearsal, 'no-directory-fsync,no-links');
   rehearsal.start();
   const master = await rehearsal.healthy();

@@ -19,11 +19,11 @@ import { appendOnlyFile, canMount, mountSmall, onVolume, overwriteMiddle, untilO
 
 const TIMEOUT_MS = 180_000;
 const LONG = { timeout: TIMEOUT_MS };
-const STRICT = { profile: Profile.STRICT };
+const DURABLE = { profile: Profile.DURABLE };
 const MIB = 2 ** 20;
 
 /** Starts a topology with the test keys, and with `mebibytes` of other data. */
-async function started(props: RedisSentinelProps = STRICT, mebibytes = 0) {
+async function started(props: RedisSentinelProps = DURABLE, mebibytes = 0) {
   const { rehearsal, master } = await healthyRehearsal(props);
   await untilOnDisk(rehearsal);
   await writeFiller(rehearsal, master, mebibytes);
@@ -50,10 +50,9 @@ async function startSlowly(rehearsal: Rehearsal, pod: string): Promise<void> {
 }
 
 for (const [name, props] of [
-  ['strict', STRICT],
   ['durable', { profile: Profile.DURABLE }],
   ['async', {}],
-  ['Valkey', { ...STRICT, engine: Engine.valkey() }],
+  ['Valkey', { ...DURABLE, engine: Engine.valkey() }],
 ] as const) {
   it.skipIf('engine' in props && !hasEngine('valkey'))(
     `${name} needs no full sync in a rolling restart, and keeps every write on disk`,
@@ -101,7 +100,7 @@ const withFieldTtls = installed('redis', '7.4.0');
 
 it.skipIf(!withFieldTtls)('keeps a hash field whose TTL was removed while the replica was down', LONG, async () => {
   const searchPath = `${dirname(withFieldTtls?.path ?? '')}:${process.env.PATH}`;
-  const { rehearsal, master } = await healthyRehearsal(STRICT, { searchPath });
+  const { rehearsal, master } = await healthyRehearsal(DURABLE, { searchPath });
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;
   const { view } = rehearsal;
   await untilOnDisk(rehearsal);
@@ -227,7 +226,7 @@ it('skips a large AOF, keeps it until the sync is on disk, and loads it if it is
 });
 
 it('does not elect an empty server whose skipped AOF a client has overwritten', LONG, async () => {
-  const { rehearsal, master, replica, other } = await started(STRICT, 10);
+  const { rehearsal, master, replica, other } = await started(DURABLE, 10);
   await rehearsal.crashPod(other);
   await rehearsal.view.redis(master, 'SET', 'late', 'yes');
   await rehearsal.until(async () => (await rehearsal.view.redis(replica, 'GET', 'late')) === 'yes', 'it lags');
@@ -249,7 +248,7 @@ it('does not elect an empty server whose skipped AOF a client has overwritten', 
 });
 
 it('loses nothing if all pods are deleted at once', LONG, async () => {
-  const { rehearsal } = await started(STRICT, 10);
+  const { rehearsal } = await started(DURABLE, 10);
   const writer = rehearsal.writer();
   await acknowledged(rehearsal, writer, 100);
   await Promise.all(rehearsal.servers.map((pod) => rehearsal.deletePod(pod)));

@@ -81,7 +81,7 @@ describe.skipIf(!hasHaproxy)("a proxy in an application's pod", () => {
     const isRead = (role: string) => async () => (await sidecar.role('read', rehearsal.endpoints.password)) === role;
     await rehearsal.until(isRead('slave'), 'readers are not led to a replica');
     const replicas = rehearsal.servers.filter((pod) => pod !== master);
-    // Keep their Sentinels running. Without a Sentinel majority, the master would be fenced.
+    // Keep their Sentinels running. Without a Sentinel majority, the master would turn its clients away.
     for (const pod of replicas) rehearsal.killServer(pod, 'SIGSTOP');
     await rehearsal.until(isRead('master'), 'readers are not led to the master');
     for (const pod of replicas) rehearsal.killServer(pod, 'SIGCONT');

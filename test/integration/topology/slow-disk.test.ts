@@ -28,9 +28,9 @@ function slowDown(pid: string): ChildProcess {
 }
 
 it.skipIf(!mayTrace)(
-  'does not kill a strict master that replies slowly because of a slow disk, and diagnose names the disk',
+  'does not kill a durable master that replies slowly because of a slow disk, and diagnose names the disk',
   async () => {
-    const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+    const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
     const epoch = await epochOf(rehearsal, master);
     for (const pod of rehearsal.servers) {
       slowDown((await rehearsal.view.info(pod, 'server')).process_id ?? '');

@@ -15,7 +15,7 @@ const KEY_LOAD_DELAY = '100000';
 // after the load, they never acknowledged a write. The migration stayed in the phase `copying`.
 it.for([
   { engine: 'redis', profile: 'ASYNC' },
-  { engine: 'redis', profile: 'STRICT' },
+  { engine: 'redis', profile: 'DURABLE' },
   { engine: 'valkey', profile: 'ASYNC' },
 ] as const)('replicas never fall back to SYNC while the head loads: $engine, $profile', async (options, { skip }) => {
   skip(!hasEngine(options.engine));

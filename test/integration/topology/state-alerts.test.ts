@@ -18,7 +18,7 @@ import { canMount, mountSmall, onVolume } from './support/volume.js';
 
 const WATCHED: RedisSentinelProps = {
   namespace: 'shop',
-  profile: Profile.STRICT,
+  profile: Profile.DURABLE,
   memory: Size.mebibytes(128),
   metrics: { monitor: { kind: 'PodMonitor', interval: Duration.seconds(30) }, rules: true },
 };

@@ -24,7 +24,7 @@ describe.each(['redis', 'valkey'] as const)('a stock %s server', (engine) => {
     "can load a topology's RDB and AOF files, and replicate from it",
     { timeout: TIMEOUT },
     async () => {
-      const { rehearsal, master } = await healthyRehearsal({ engine: ENGINES[engine], profile: Profile.STRICT });
+      const { rehearsal, master } = await healthyRehearsal({ engine: ENGINES[engine], profile: Profile.DURABLE });
       const replica = rehearsal.servers.find((pod) => pod !== master) as string;
       const outside = await replicaOutside(rehearsal, replica);
       await fill(rehearsal, master);

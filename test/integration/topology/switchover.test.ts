@@ -5,7 +5,7 @@ import { acknowledged, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 it('switches over to the chosen pod under load, loses nothing and restarts nothing', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const { run } = commandFor(rehearsal);
   const runId = async () => /run_id:\w+/.exec(String(await rehearsal.view.redis(master, 'INFO', 'server')))?.[0];
   const before = await runId();

@@ -8,7 +8,7 @@ import { healthyRehearsal } from './support/rehearsed.js';
 it.skipIf(!hasOpenssl())(
   'with TLS, replicas that detach from a hung master do not connect to themselves, which could block them for 5 s',
   async () => {
-    const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT, tls: Tls.fromSecret() });
+    const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE, tls: Tls.fromSecret() });
     await fill(rehearsal, master);
     rehearsal.freeze(master);
     const heir = await rehearsal.masterOtherThan(master);

@@ -116,7 +116,7 @@ it.skipIf(!hasOpenssl()).each(['accept', 'prefer'] as const)(
   'in the stage %s, a killed master is replaced immediately, and restarted agents forward connections again',
   async (transition) => {
     const tls = Tls.fromSecret(undefined, { transition });
-    const { rehearsal, master: first } = await healthyRehearsal({ tls, profile: Profile.STRICT }, { named: true });
+    const { rehearsal, master: first } = await healthyRehearsal({ tls, profile: Profile.DURABLE }, { named: true });
     const writers = [true, false].map((tls) => rehearsal.writer({ tls, confirm: true, keys: `${tls}:` }));
     const go = () => Promise.all(writers.map((writer) => acknowledged(rehearsal, writer, 100)));
     await go();

@@ -6,10 +6,10 @@ import { SOON, stoppedWithOneBehind } from './support/all-stopped.js';
 import { ALL, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
-it('strict waits for a manual promotion unless a majority of the servers has an exact position', {
+it('durable waits for a manual promotion unless a majority of the servers has an exact position', {
   tags: 'quick',
 }, async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE }, SOON);
   const [ahead, rest] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
   await stoppedWithOneBehind(rehearsal, master, ahead, rest);
   rehearsal.loseVolume(rest);

@@ -22,7 +22,7 @@ const CHECK_MS = 2000;
 const keptKeys = (rehearsal: Rehearsal) => Promise.all(keptFolders(rehearsal).map(keysInKept));
 
 it.each([
-  ['append-only files', { profile: Profile.STRICT }],
+  ['append-only files', { profile: Profile.DURABLE }],
   ['writes since its last snapshot', { persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) }],
 ])('a head keeps the %s that a feeder replaces, unless a user has asked for that', TIMEOUT, async (_, props) => {
   const rehearsal = await receivingRehearsal(props);

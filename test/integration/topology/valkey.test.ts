@@ -12,7 +12,7 @@ it.skipIf(!found)(
   'starts, survives a kill and a planned stop, and verifies, on a real valkey-server',
   { tags: 'quick' },
   async () => {
-    const { rehearsal, master } = await healthyRehearsal({ engine: Engine.valkey(), profile: Profile.STRICT });
+    const { rehearsal, master } = await healthyRehearsal({ engine: Engine.valkey(), profile: Profile.DURABLE });
     const writer = rehearsal.writer({ confirm: true });
     await acknowledged(rehearsal, writer, 200);
     rehearsal.killServer(master);

@@ -31,7 +31,7 @@ import { evaluated } from './support/status.js';
 import { countLacking, type Values, valuesInKept, valuesOf, valuesOn, writeTo } from './support/values.js';
 import { appendOnlyFile, onVolume, untilCompared } from './support/volume.js';
 
-const PROFILES = { async: Profile.ASYNC, strict: Profile.STRICT, durable: Profile.DURABLE };
+const PROFILES = { async: Profile.ASYNC, durable: Profile.DURABLE };
 /** The states that have the topology's data, best first. */
 const OWN: readonly PreparedState[] = ['current', 'torn', 'damaged', 'stale'];
 /** The last delay is long enough for the other two pods to elect a master. */

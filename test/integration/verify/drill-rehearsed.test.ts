@@ -10,7 +10,7 @@ import { Auth, Drill, Profile, SentinelAuth, Sentinels } from '../../../src/inde
 import { awaitLog, rehearsed, verdict } from './rehearsed-drill.js';
 
 test.each([
-  ['strict', Profile.STRICT],
+  ['durable', Profile.DURABLE],
   ['cache', Profile.CACHE],
 ])('a switchover in the %s profile loses no write, and the topology recovers', async (_, profile) => {
   const { rehearsal, master } = await rehearsed({ profile }, Drill.switchover());
@@ -110,7 +110,7 @@ test("an observed deletion of the master's pod ends only after that pod is back"
 });
 
 test('an observed crash of the master is measured, and loses no confirmed write', async () => {
-  const { rehearsal, master } = await rehearsed({ profile: Profile.STRICT }, Drill.observe());
+  const { rehearsal, master } = await rehearsed({ profile: Profile.DURABLE }, Drill.observe());
   const verification = verdict(rehearsal);
   // The checks take a second or two. The drill then waits for minutes.
   await awaitLog(rehearsal, 'now make the master fail');

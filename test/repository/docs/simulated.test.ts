@@ -29,6 +29,6 @@ it.each(SAMPLE)('shows the current simulator results for %s (npm run docs)', (fa
 });
 
 it('has a row for every simulated fault', () => {
-  const missing = CATALOGUE.filter(({ name }) => !page.includes(`| ${name} | strict |`));
+  const missing = CATALOGUE.filter(({ name }) => !page.includes(`| ${name} | durable |`));
   expect(missing).toEqual([]);
 });

@@ -87,7 +87,7 @@ import { Auth, type BindOptions, Profile, RedisSentinel, type RedisSentinelProps
 
 const props: RedisSentinelProps = {
   name: 'cache',
-  profile: Profile.STRICT,
+  profile: Profile.DURABLE,
   memory: Size.gibibytes(2),
   auth: Auth.fromSecret('shop-auth'),
   failover: { downAfter: Duration.seconds(3) },

@@ -1,5 +1,5 @@
 /*
- * A model of the failover protocol in `strict` and `durable`, for the Spin model checker. Read docs/protocol.md first.
+ * A model of the failover protocol in `durable`, for the Spin model checker. Read docs/protocol.md first.
  * Names such as covers and beginTerm are those of the functions in src/programs/agent/protocol.
  *
  * There is no clock. Each d_step is one indivisible action, and Spin tries the enabled actions in every order. A pause,

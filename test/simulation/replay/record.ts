@@ -3,7 +3,6 @@ import type { SettingOptions } from '../../../simulator/model/setting.js';
 import { runSeed } from '../../../simulator/random/run.js';
 import { Clock } from '../../../src/programs/agent/common/clock.js';
 import type {
-  ConfirmationResult,
   PeerConnection,
   PeerConnectionEvents,
   RequestEnd,
@@ -151,13 +150,5 @@ function recordedWire(transport: Transport<SimulatedQuery>, recorder: Recorder):
         replicas: seen.replicas,
         claim: seen.claim,
       })),
-    confirmQuery: (confirmed) => {
-      let last: ConfirmationResult | undefined;
-      const confirm = transport.confirmQuery((round) => {
-        last = round;
-        return confirmed(round);
-      });
-      return named({ confirm }, () => ({ confirmedBy: last?.replicas })).confirm;
-    },
   };
 }

@@ -116,7 +116,6 @@ function playedWire(player: Player, pod: Transport<RespQuery>): Transport<RespQu
       const { view, replicas, claim } = pod.sentinelQueries(address, seen);
       return named({ view, replicas, claim });
     },
-    confirmQuery: (confirmed) => named({ confirm: pod.confirmQuery(confirmed) }).confirm,
   };
 }
 

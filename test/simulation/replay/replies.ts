@@ -5,7 +5,6 @@ import type { Reply } from '../../../src/redis/outcome.js';
 /** The content of a simulated server's or Sentinel's reply. */
 export interface RecordedReply {
   readonly info?: ServerInfo;
-  readonly confirmedBy?: number;
   readonly view?: MasterView;
   readonly replicas?: ObservedSentinel['replicas'];
   readonly claim?: ObservedSentinel['claim'];
@@ -13,10 +12,9 @@ export interface RecordedReply {
 
 /** Encodes the recorded content as the reply that a real server or Sentinel sends to `command`. */
 export function replyTo(command: readonly string[], recorded: RecordedReply): Reply {
-  const { info, confirmedBy, view, replicas, claim } = recorded;
+  const { info, view, replicas, claim } = recorded;
   const [name, what] = command;
   if (name === 'INFO' && info) return infoText(info);
-  if (name === 'WAIT' && confirmedBy !== undefined) return confirmedBy;
   if (what === 'GET-MASTER-ADDR-BY-NAME' && view) return [view.master, '6379'];
   if (name === 'CLIENT' && claim) return `id=1 addr=127.0.0.1:1 name=${claim.isHeld ? RESTART_CLAIM : ''} user=agent`;
   if (what === 'MASTER' && view) return masterFields(view);

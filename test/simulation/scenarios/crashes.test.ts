@@ -6,13 +6,13 @@ import { SimulatedTopology } from '../support/simulated-topology.js';
 
 /** Each scenario runs with several seeds, which vary the timing. */
 const SEEDS = Array.from({ length: share(20) }, (_, index) => index + 1);
-const PROFILES: readonly ProfileName[] = ['strict', 'async', 'cache'];
+const PROFILES: readonly ProfileName[] = ['durable', 'async', 'cache'];
 
 describe.each(PROFILES)('profile %s', (profile) => {
   it('a killed master is replaced within 1 s by a single failover, and no confirmed write is lost', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
-      // With `strict`, a replica is promoted only once the data of its full sync is on its disk.
+      // With `durable`, a replica is promoted only once the data of its full sync is on its disk.
       topology.until('the AOFs are rewritten', () => topology.world.servers.every(({ file }) => !file.rewriting));
       topology.kill(0);
       expect(topology.writesResume(1000), topology.lines.join('\n')).toBeLessThan(1000);
@@ -46,8 +46,8 @@ describe.each(PROFILES)('profile %s', (profile) => {
       topology.delete(0, 50_000);
       // After a split vote, the Sentinels retry only after twice the failover timeout.
       topology.run(45_000);
-      // Only the Sentinels are left to promote a replica, which `strict` does not allow.
-      expect(topology.failovers, topology.lines.join('\n')).toBe(profile === 'strict' ? 0 : 1);
+      // Only the Sentinels are left to promote a replica, which `durable` does not allow.
+      expect(topology.failovers, topology.lines.join('\n')).toBe(profile === 'durable' ? 0 : 1);
       topology.becomesHealthy();
       expect(topology.lost, topology.lines.join('\n')).toEqual({ acknowledged: 0, confirmed: 0 });
     }
@@ -137,8 +137,8 @@ describe.each(PROFILES)('profile %s', (profile) => {
   });
 });
 
-describe('profile strict', () => {
-  const profile = 'strict';
+describe('profile durable', () => {
+  const profile = 'durable';
 
   it('a hung master is killed after max-lag, and no confirmed write is lost', () => {
     for (const seed of SEEDS) {
@@ -180,7 +180,7 @@ describe('profile strict', () => {
 });
 
 // In the cache profile, down-after expires before such a slow election ends, so a Sentinel is elected first.
-describe.each(['strict', 'async', 'cache'] as const)('profile %s', (profile) => {
+describe.each(['durable', 'async', 'cache'] as const)('profile %s', (profile) => {
   it('one crash causes only one failover when each request takes 0.2 s', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile }, { queryMs: 200 });

@@ -5,7 +5,7 @@ import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
 const SEEDS = Array.from({ length: share(20) }, (_, index) => index + 1);
-const PERSISTENT: readonly ProfileName[] = ['strict', 'async'];
+const PERSISTENT: readonly ProfileName[] = ['durable', 'async'];
 /** Timings of a dataset that takes a while to load, in milliseconds. */
 const SLOW_TO_LOAD = { loadMs: 2500, copyMs: 500, rewriteMs: 100 };
 
@@ -90,7 +90,7 @@ describe('after a full outage of five servers (async)', () => {
 
 describe('after a full outage in which the master is lost, one replica is stale and the other has a damaged file', () => {
   function story(seed: number, differences: Differences): SimulatedTopology {
-    const topology = SimulatedTopology.healthy(seed, { profile: 'strict' }, { waitShare: 1 }, differences);
+    const topology = SimulatedTopology.healthy(seed, { profile: 'durable' }, { waitShare: 1 }, differences);
     // The replicas write their files after their first sync.
     topology.run(5000);
     topology.crash(2, 9000);
@@ -102,7 +102,7 @@ describe('after a full outage in which the master is lost, one replica is stale 
     return topology;
   }
 
-  it('strict waits for an operator, because no server is certain to have every confirmed write', () => {
+  it('durable waits for an operator, because no server is certain to have every confirmed write', () => {
     for (const seed of SEEDS) {
       const topology = story(seed, {});
       expect(topology.master?.name, topology.lines.join('\n')).toBeUndefined();
@@ -115,7 +115,7 @@ describe('after a full outage in which the master is lost, one replica is stale 
 
   it('promoting a server anyway loses confirmed writes', () => {
     const lost = SEEDS.map((seed) => {
-      const topology = story(seed, { plan: (plan) => ({ ...plan, strict: false }) });
+      const topology = story(seed, { plan: (plan) => ({ ...plan, isDurable: false }) });
       return topology.master ? topology.lost.confirmed : 0;
     });
     expect(lost.filter((writes) => writes > 0).length).toBeGreaterThan(SEEDS.length / 2);

@@ -36,30 +36,14 @@ function acceptedShare(topology: SimulatedTopology, seconds: number): number {
   return (topology.server(0).offset - offset) / seconds / BYTES_PER_SECOND;
 }
 
-describe.each<SettingOptions>([
-  { profile: 'async', flowControl: true },
-  { profile: 'strict' },
-  { profile: 'strict', servers: 5 },
-])('with %o', (options) => {
-  it('a slow link slows the writers with short pauses, until it recovers', () =>
-    forEachSeed(options, (topology) => {
-      const heal = topology.limitBandwidth(0, BYTES_PER_SECOND / 3);
-      topology.run(10_000);
-      expect(acceptedShare(topology, 15)).toBeCloseTo(1 / 3, 1);
-      for (let write = 0; write < 30; write++) expect(topology.writesResume()).toBeLessThan(1200);
-      heal();
-      topology.run(6000);
-      expect(driverOf(topology, 0).memory.throttle).toBeUndefined();
-      expect([topology.failovers, topology.logged('fenced'), topology.violations]).toEqual([0, 0, []]);
-    }));
-
-  it('a crash behind a slow link loses at most maxLag + 2 s of writes', () =>
+describe.each<SettingOptions>([{ profile: 'durable' }, { profile: 'durable', servers: 5 }])('with %o', (options) => {
+  it('a crash behind a slow link loses no write', () =>
     forEachSeed(options, (topology) => {
       topology.limitBandwidth(0, BYTES_PER_SECOND / 3);
       topology.run(15_000);
       topology.crash(0);
       topology.becomesHealthy(20_000, [0]);
-      expect(topology.lost.acknowledged).toBeLessThan((topology.world.engine.maxLag / 1000 + 2) * WRITES_PER_SECOND);
+      expect(topology.lost.acknowledged).toBe(0);
     }));
 
   it.each([3, 30])('a deletion of the master loses nothing on a link that is %i times too slow', (factor) =>
@@ -75,28 +59,15 @@ describe.each<SettingOptions>([
     }),
   );
 
-  it('a restart of the agent lets no write through while the replicas lag', () =>
-    forEachSeed(options, (topology) => {
-      topology.limitBandwidth(0, BYTES_PER_SECOND / 15);
-      topology.run(6000);
-      const { lastAcknowledgedAt } = topology.world.ledger;
-      topology.pod(0).killAgent();
-      topology.run(8000);
-      expect(topology.world.ledger.lastAcknowledgedAt).toBe(lastAcknowledgedAt);
-    }));
-
   it('one slow replica slows no writer, and serves no reads until it has caught up', () =>
     forEachSeed(options, (topology) => {
       const servesReads = (ordinal: number) => {
         const { observed, memory } = driverOf(topology, ordinal);
         return whyNotReady('replica', observed, memory, observed.now) === undefined;
       };
-      // At the first start, both replicas can lag during their full syncs.
-      const atStart = topology.logged('flow-control');
-      expect(driverOf(topology, 0).memory.throttle).toBeUndefined();
       const heal = topology.limitBandwidth(1, BYTES_PER_SECOND / 3);
       topology.run(10_000);
-      expect([servesReads(1), servesReads(2), topology.logged('flow-control')]).toEqual([false, true, atStart]);
+      expect([servesReads(1), servesReads(2)]).toEqual([false, true]);
       heal();
       topology.run(3000);
       expect([servesReads(1), topology.server(1).priority]).toEqual([true, 100]);
@@ -121,22 +92,19 @@ it('the Sentinels cannot promote a lagging replica, even after the master is gon
     expect([topology.server(1).priority, topology.server(2).priority]).toEqual([0, 100]);
   }));
 
-describe.each<SettingOptions>([{ profile: 'async' }, { profile: 'cache' }, { profile: 'strict', flowControl: false }])(
-  'with %o',
-  (options) => {
-    it('lag is reported, and slows no writer', () =>
-      forEachSeed(options, (topology) => {
-        topology.limitBandwidth(0, BYTES_PER_SECOND / 3);
-        topology.run(10_000);
-        // The writers send at random intervals, so the share varies. Flow control would reduce it to a third.
-        expect(acceptedShare(topology, 15)).toBeGreaterThan(0.85);
-        expect([topology.logged('flow-control'), topology.failovers]).toEqual([0, 0]);
-        expect(driverOf(topology, 0).memory.lag.replicas).toMatchObject([{ isLagging: true }, { isLagging: true }]);
-      }));
-  },
-);
+describe.each<SettingOptions>([{ profile: 'async' }, { profile: 'cache' }])('with %o', (options) => {
+  it('lag is reported, and slows no writer', () =>
+    forEachSeed(options, (topology) => {
+      topology.limitBandwidth(0, BYTES_PER_SECOND / 3);
+      topology.run(10_000);
+      // The writers send at random intervals, so the share varies.
+      expect(acceptedShare(topology, 15)).toBeGreaterThan(0.85);
+      expect(topology.failovers).toBe(0);
+      expect(driverOf(topology, 0).memory.lag.replicas).toMatchObject([{ isLagging: true }, { isLagging: true }]);
+    }));
+});
 
-it.each([3, 30, 300])('without flow control, a deletion loses nothing on a link that is %i times too slow', (factor) =>
+it.each([3, 30, 300])('in async, a deletion loses nothing on a link that is %i times too slow', (factor) =>
   forEachSeed({ profile: 'async' }, (topology) => {
     const heal = topology.limitBandwidth(0, BYTES_PER_SECOND / factor);
     topology.run(factor === 300 ? 2000 : 15_000);
@@ -150,36 +118,34 @@ it.each([3, 30, 300])('without flow control, a deletion loses nothing on a link 
 );
 
 // Regression test: the wait ended between the master's return and its promise, and a lagging replica was elected.
-it.each<SettingOptions>([
-  { profile: 'async' },
-  { profile: 'async', servers: 5 },
-  { profile: 'strict', flowControl: false },
-])('a deleted master that returns at the end of the wait for it keeps its last writes (%o)', (options) =>
-  forEachSeed(options, (topology) => {
-    const heal = topology.limitBandwidth(0, BYTES_PER_SECOND / 300);
-    topology.run(2000);
-    // The new pod needs up to 3 s to report, and an election starts about 2 s later.
-    topology.delete(0, topology.world.setting.policy.whenAbandonedAfter - 3500);
-    topology.until('the pod is gone', () => topology.pod(0).state === 'gone');
-    topology.run(6000);
-    heal();
-    topology.becomesHealthy();
-    expect(topology.lost.acknowledged).toBe(0);
-  }),
+it.each<SettingOptions>([{ profile: 'async' }, { profile: 'async', servers: 5 }, { profile: 'durable' }])(
+  'a deleted master that returns at the end of the wait for it keeps its last writes (%o)',
+  (options) =>
+    forEachSeed(options, (topology) => {
+      const heal = topology.limitBandwidth(0, BYTES_PER_SECOND / 300);
+      topology.run(2000);
+      // The new pod needs up to 3 s to report, and an election starts about 2 s later.
+      topology.delete(0, topology.world.setting.policy.whenAbandonedAfter - 3500);
+      topology.until('the pod is gone', () => topology.pod(0).state === 'gone');
+      topology.run(6000);
+      heal();
+      topology.becomesHealthy();
+      expect(topology.lost.acknowledged).toBe(0);
+    }),
 );
 
 it.each<[string, SettingOptions, string | undefined, (topology: SimulatedTopology) => unknown]>([
-  ["the master's agent port is blocked", { profile: 'strict' }, 'TooFewAgents', (one) => one.blockPort(0, 'agent')],
+  ["the master's agent port is blocked", { profile: 'durable' }, 'TooFewAgents', (one) => one.blockPort(0, 'agent')],
   [
     "only the replicas' agents are separated",
     { profile: 'durable' },
     'TooFewAgents',
     (one) => one.blockPort(1, 'agent'),
   ],
-  ["a replica's disk has failed", { profile: 'strict' }, 'TooFewAgents', (one) => one.failDisk(1)],
+  ["a replica's disk has failed", { profile: 'durable' }, 'TooFewAgents', (one) => one.failDisk(1)],
   ['the Sentinels need no agents', { profile: 'async' }, undefined, (one) => one.blockPort(0, 'agent')],
   ['one of three pods is down', { profile: 'async' }, 'TooFewSentinels', (one) => one.crash(1)],
-  ['one of five pods is down', { profile: 'strict', servers: 5 }, undefined, (one) => one.crash(1)],
+  ['one of five pods is down', { profile: 'durable', servers: 5 }, undefined, (one) => one.crash(1)],
 ])('if %s (%o), the obstacle to a failover is %s', (_, options, reason, inject) =>
   forEachSeed(options, (topology) => {
     const driver = driverOf(topology, 0);

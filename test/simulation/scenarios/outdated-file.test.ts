@@ -8,7 +8,7 @@ const SLOW_TO_WRITE = { copyMs: 200, loadMs: 100, rewriteMs: 10_000, waitShare: 
 
 const copies = (text: string) => / redis-\d +has completed a full sync from /.test(text);
 
-function healthy(seed: number, profile: 'strict' | 'async'): SimulatedTopology {
+function healthy(seed: number, profile: 'durable' | 'async'): SimulatedTopology {
   const topology = SimulatedTopology.healthy(seed, { profile }, SLOW_TO_WRITE);
   // Wait for the initial AOF rewrites to finish.
   topology.run(18_000);
@@ -26,7 +26,7 @@ function restartAll(topology: SimulatedTopology): void {
 /**
  * Kills the master permanently and restarts the replicas while their AOF rewrites after a full sync are still running.
  */
-function endedTooSoon(seed: number, profile: 'strict' | 'async'): SimulatedTopology {
+function endedTooSoon(seed: number, profile: 'durable' | 'async'): SimulatedTopology {
   const topology = healthy(seed, profile);
   restartAll(topology);
   topology.run(2000);
@@ -36,9 +36,9 @@ function endedTooSoon(seed: number, profile: 'strict' | 'async'): SimulatedTopol
 }
 
 describe('between a full sync and the end of the AOF rewrite', () => {
-  it('strict does not automatically promote a replica of a permanently lost master', () => {
+  it('durable does not automatically promote a replica of a permanently lost master', () => {
     for (const seed of SEEDS) {
-      const topology = endedTooSoon(seed, 'strict');
+      const topology = endedTooSoon(seed, 'durable');
       topology.run(60_000);
       expect(topology.master, topology.lines.join('\n')).toBeUndefined();
       // When the master returns, no confirmed write is missing.
@@ -58,7 +58,7 @@ describe('between a full sync and the end of the AOF rewrite', () => {
 
   it('a server is not promoted until its data is on disk, so a full outage after a failover loses nothing', () => {
     for (const seed of SEEDS) {
-      const topology = healthy(seed, 'strict');
+      const topology = healthy(seed, 'durable');
       const before = topology.lines.filter(copies).length;
       topology.killPod(1, 500);
       topology.until('it has a copy', () => topology.lines.filter(copies).length > before);

@@ -47,7 +47,7 @@ function forceFailoverThatSentinelSees(topology: SimulatedTopology): void {
   expect(topology.logged('+promoted-slave redis-1', 'sentinel-2'), topology.lines.join('\n')).toBe(1);
 }
 
-describe.each(['durable', 'strict'] as const)('%s', (profile) => {
+describe.each(['durable'] as const)('%s', (profile) => {
   it('turns SENTINEL FAILOVER into a switchover that loses no write', () =>
     survives(profile, (topology) => {
       expect(topology.pod(2).sentinel?.failoverAsked()).toBe(true);
@@ -246,7 +246,7 @@ it.each([
   [3, 1],
   [4, 0],
 ])('with a quorum of %i, three of five Sentinels cause %i failovers', (quorum, failovers) => {
-  const choice = { profile: 'strict', servers: 5 } as const;
+  const choice = { profile: 'durable', servers: 5 } as const;
   const topology = SimulatedTopology.healthy(1, choice, { engine: { ...drawSetting(1, choice).engine, quorum } });
   topology.run(4000);
   for (const ordinal of [0, 4]) topology.crash(ordinal);
@@ -306,7 +306,7 @@ describe('durable with a restarted master whose file has been shortened', () => 
 });
 
 it('does not take the promise of a new master, whose later reports are delayed, for a crash', () =>
-  survives('strict', (topology) => {
+  survives('durable', (topology) => {
     topology.world.checks.plannedSwitchover(0);
     topology.pod(0).run.switchover = { id: 'request', epoch: 1, to: 1, madeAt: topology.now };
     const deadline = topology.now + 2000;

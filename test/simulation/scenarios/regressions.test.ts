@@ -31,7 +31,7 @@ describe('the first start', () => {
 describe('a replica', () => {
   it('that returns from a partition after the master has crashed is not promoted instead of the in-sync replica', () => {
     for (const seed of SEEDS) {
-      const topology = SimulatedTopology.healthy(seed, { profile: 'strict' });
+      const topology = SimulatedTopology.healthy(seed, { profile: 'durable' });
       topology.isolate(1, 12_000);
       topology.run(6000);
       topology.crash(0);
@@ -43,7 +43,7 @@ describe('a replica', () => {
   it('that was killed during a partition is in sync again within 15 s, whichever stage its sync had reached', () => {
     for (const seed of SEEDS) {
       for (const ms of [3300, 4300, 5300, 6300]) {
-        const topology = SimulatedTopology.healthy(seed, { profile: 'strict' }, { copyMs: 500, loadMs: 300 });
+        const topology = SimulatedTopology.healthy(seed, { profile: 'durable' }, { copyMs: 500, loadMs: 300 });
         topology.killPod(1, 600);
         topology.until('it starts', () => topology.server(1).alive);
         topology.isolate(1, ms);
@@ -56,7 +56,7 @@ describe('a replica', () => {
   });
 
   // A replica that reaches no other member cannot know whether it is isolated or the last survivor.
-  it.each(['strict', 'async'] as const)(
+  it.each(['durable', 'async'] as const)(
     'that was isolated is not promoted instead of the replica that stayed connected (%s)',
     (profile) => {
       for (const seed of SEEDS.slice(0, 8)) {
@@ -84,20 +84,20 @@ describe('a master', () => {
       { at: 23_177, kind: 'hang-agent', victim: 'master', lasts: 3104, chance },
     ];
     for (const seed of SEEDS.slice(0, 8)) {
-      const setting = { ...drawSetting(436, { profile: 'strict', severity: 'many' }), seed };
+      const setting = { ...drawSetting(436, { profile: 'durable', severity: 'many' }), seed };
       expect(runSeed(seed, { setting, faults }).violations).toEqual([]);
     }
   });
 
-  // This happens if the storage network fails too. Confirmations are then late, and the fence used to ignore late ones.
-  it('that is isolated while its disk is slow accepts no write after the new master has', () => {
+  // This happens if the storage network fails too.
+  it('that is isolated while its disk is slow loses no confirmed write', () => {
     for (const seed of SEEDS.slice(0, 8)) {
       const isolatedAt = 20_000 + ((seed * 7919) % 9000);
       const faults: Fault[] = [
         { kind: 'slow-disk', victim: 'master', at: 14_730, lasts: 16_926, chance: (seed * 0.618034) % 1 },
         { kind: 'isolate-node', victim: 'master', at: isolatedAt, lasts: 40_000, chance: (seed * 0.31415926) % 1 },
       ];
-      expect(runSeed(seed, { severity: 'many', profile: 'strict', faults }).violations, `${seed}`).toEqual([]);
+      expect(runSeed(seed, { severity: 'many', profile: 'durable', faults }).violations, `${seed}`).toEqual([]);
     }
   });
 
@@ -108,7 +108,7 @@ describe('a master', () => {
         { kind: 'isolate-node', victim: 'master', at: 22_000, lasts: 3000, chance },
         { kind: 'hang-agent', victim: 'master', at: 22_800, lasts: 3500, chance },
       ];
-      expect(runSeed(seed, { severity: 'many', profile: 'strict', faults }).violations, `${seed}`).toEqual([]);
+      expect(runSeed(seed, { severity: 'many', profile: 'durable', faults }).violations, `${seed}`).toEqual([]);
     }
   });
 
@@ -117,7 +117,7 @@ describe('a master', () => {
       for (let ms = 2800; ms <= 3700; ms += 100) {
         const topology = SimulatedTopology.healthy(
           seed,
-          { profile: 'strict' },
+          { profile: 'durable' },
           { writers: 4, writeEveryMs: 60, waitShare: 1 },
         );
         topology.isolate(0, ms);
@@ -131,7 +131,7 @@ describe('a master', () => {
 
 describe('a client that can reach both sides of a partition', () => {
   // Without the fix, the client stays on a master that rejects its writes until the partition heals.
-  it.each(['strict', 'async'] as const)('moves to the master on the majority side within 10 s (%s)', (profile) => {
+  it.each(['durable', 'async'] as const)('moves to the master on the majority side within 10 s (%s)', (profile) => {
     for (const seed of SEEDS.slice(0, 8)) {
       const topology = SimulatedTopology.healthy(seed, { profile }, { writers: 2, waitShare: 0 });
       const others = [topology.server(1), topology.server(2)];
@@ -180,7 +180,7 @@ describe('a Sentinel', () => {
   });
 });
 
-describe.each(['strict', 'async', 'cache'] as const)(
+describe.each(['durable', 'async', 'cache'] as const)(
   'Sentinels that report two masters in one epoch (%s)',
   (profile) => {
     it.each<[string, readonly number[], readonly number[]]>([

@@ -9,14 +9,14 @@ const LARGE = { copyMs: 1500, loadMs: 1000, rewriteMs: 1000, waitShare: 1 };
 const fullSyncs = ({ lines }: SimulatedTopology) =>
   lines.filter((line) => line.includes('completed a full sync')).length;
 
-function healthy(seed: number, profile: 'async' | 'strict' | 'durable'): SimulatedTopology {
+function healthy(seed: number, profile: 'async' | 'durable'): SimulatedTopology {
   const topology = SimulatedTopology.healthy(seed, { profile }, LARGE);
   // A rewrite hides the marks, so wait for the first rewrites and the next mark.
   topology.run(4000);
   return topology;
 }
 
-describe.each(['async', 'strict', 'durable'] as const)('profile %s', (profile) => {
+describe.each(['async', 'durable'] as const)('profile %s', (profile) => {
   it('a rolling restart needs no full sync', () => {
     for (const seed of SEEDS) {
       const topology = healthy(seed, profile);

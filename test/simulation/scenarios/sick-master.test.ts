@@ -5,7 +5,7 @@ import type { Setting } from '../../../simulator/model/setting.js';
 import { isLong } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
-const PROFILES = ['async', 'strict', 'durable'] as const;
+const PROFILES = ['async', 'durable'] as const;
 type Profile = (typeof PROFILES)[number];
 
 const SEEDS = isLong ? [1, 2, 3, 4, 5] : [1];
@@ -241,7 +241,7 @@ describe('while a restarted replica rewrites its AOF', () => {
     topology.until('the rewrite', () => topology.server(1).alive && topology.server(1).file.rewriting);
   };
 
-  it.each(['strict', 'durable'] as const)('%s passes over that replica if it wins and has no room', (profile) =>
+  it.each(['durable'] as const)('%s passes over that replica if it wins and has no room', (profile) =>
     simulate(profile, (topology) => {
       restartReplica(topology);
       topology.fillDisk(1, 'nearlyFull');
@@ -277,7 +277,7 @@ it.each(PROFILES)('in %s, a master is replaced if the ballot of its switchover r
 );
 
 it.each([93, 95, 97])('a master stays if its fsync of %i ms is fast again soon after it counts as slow', (ms) =>
-  simulate('strict', (topology) => {
+  simulate('durable', (topology) => {
     topology.slowDisk(0, ms);
     topology.until(
       'a slow disk',
@@ -290,19 +290,17 @@ it.each([93, 95, 97])('a master stays if its fsync of %i ms is fast again soon a
   }),
 );
 
-it.each(['strict', 'durable'] as const)(
-  'in %s, a pod that has missed an election helps to replace its winner',
-  (profile) =>
-    simulate(profile, (topology) => {
-      const repair = topology.failDisk(0);
-      expectOneFailover(topology);
-      topology.isolate(topology.world.newestMaster()?.ordinal as number, 60_000);
-      repair();
-      topology.until('another master', () => topology.failovers > 1, MAX_OUTAGE_MS);
-    }),
+it.each(['durable'] as const)('in %s, a pod that has missed an election helps to replace its winner', (profile) =>
+  simulate(profile, (topology) => {
+    const repair = topology.failDisk(0);
+    expectOneFailover(topology);
+    topology.isolate(topology.world.newestMaster()?.ordinal as number, 60_000);
+    repair();
+    topology.until('another master', () => topology.failovers > 1, MAX_OUTAGE_MS);
+  }),
 );
 
-it.each(['strict', 'durable'] as const)('%s replaces an unreachable master although all disks are slow', (profile) =>
+it.each(['durable'] as const)('%s replaces an unreachable master although all disks are slow', (profile) =>
   simulate(profile, (topology) => {
     topology.slowDisks(600);
     topology.run(15_000);
@@ -312,7 +310,7 @@ it.each(['strict', 'durable'] as const)('%s replaces an unreachable master altho
 );
 
 it('a replica that cannot sync stops at once, although the master has no other', () =>
-  simulate('strict', (topology) => {
+  simulate('durable', (topology) => {
     for (const ordinal of [1, 2]) {
       topology.fillDisk(ordinal, 'nearlyFull');
       topology.kill(ordinal);

@@ -6,7 +6,7 @@ import { SimulatedTopology } from '../support/simulated-topology.js';
 
 const QUICK_SYNCS = { copyMs: 200, loadMs: 100, rewriteMs: 100, writeEveryMs: 60, waitShare: 1 };
 
-describe.each(['strict', 'durable'] as const)('%s', (profile) => {
+describe.each(['durable'] as const)('%s', (profile) => {
   function running(): SimulatedTopology {
     const topology = SimulatedTopology.healthy(1, { profile, severity: 'beyond' }, QUICK_SYNCS);
     topology.run(4000);
@@ -47,7 +47,7 @@ describe.each(['strict', 'durable'] as const)('%s', (profile) => {
       topology.run(1000);
       const { dataset } = topology.server(2);
       expect(ledger.missing(dataset).confirmed.length).toBeGreaterThan(0);
-      // `strict` waits two minutes for the last master in any case.
+      // `durable` waits two minutes for the last master in any case.
       const awayMs = profile === 'durable' ? 20_000 : 135_000;
       topology.crash(0, awayMs);
       for (const ordinal of [1, 2]) topology.crash(ordinal, 2000);

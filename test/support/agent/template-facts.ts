@@ -7,7 +7,7 @@ import { sentinelUsers, serverUsers } from '../../../src/constructs/topology/acl
 export const TEMPLATE_FACTS: TemplateFacts = {
   masterName: 'mymaster',
   quorum: 2,
-  holdsReplies: false,
+  isDurable: false,
   auth: { servers: true, sentinels: 'same' },
 };
 

@@ -13,8 +13,6 @@ import type { LostWrite } from './checker.js';
 import { evaluateFault, type FaultEvaluation } from './evaluate.js';
 import type { FaultEntry, HistoryEntry, WriteEntry } from './history.js';
 
-const strict = factsOf(topologyOf('strict', 'redis'), 'strict');
-
 const promises: Guarantees = { lost: 'none', lostConfirmed: 'none', outage: 1000, twoMasters: 'never', healthy: 60 };
 const measure = { writers: 5, maxLag: 2000 };
 
@@ -112,7 +110,7 @@ describe('the fault catalogue', () => {
     expect(new Set(names).size).toBe(names.length);
   });
 
-  it.each(['strict', 'async', 'cache'] as const)(
+  it.each(['durable', 'async', 'cache'] as const)(
     'guarantees in the %s profile that confirmed writes survive',
     (profile) => {
       const facts = factsOf(topologyOf(profile, 'valkey'), profile);
@@ -129,12 +127,6 @@ describe('the fault catalogue', () => {
 
   it('tests the durable profile with its fast detection of lost nodes', () => {
     expect(topologyOf('durable', 'redis').setting('DETECT_NODE_LOSS')).toBe('yes');
-  });
-
-  it('guarantees in the strict profile that there is no split brain', () => {
-    // Only durable has a relay, so the gateway's faults do not apply.
-    const faults = CATALOGUE.filter(({ name }) => !name.startsWith('gateway '));
-    for (const fault of faults) expect(fault.promises(strict)?.twoMasters).toBe('never');
   });
 
   it('is shuffled by the seed, with each fault equally often', () => {
@@ -193,7 +185,7 @@ const history = (): HistoryEntry[] => {
 
 const outcome = (props: Partial<Outcome> = {}): Outcome => ({
   ...outcomeOf(evaluateFault(history()), {
-    topology: { profile: 'strict', engine: 'redis', version: '8.2.2' },
+    topology: { profile: 'durable', engine: 'redis', version: '8.2.2' },
     commit: '0123abcd',
     promises,
     broken: [],
@@ -211,7 +203,7 @@ describe('the report', () => {
     ]);
     const cells = (text.split('\n').find((line) => line.startsWith('| master killed')) ?? '').split(/ *\| */);
     expect(cells).toEqual(expect.arrayContaining(['2', '2010', '2510', '333', 'in 1 of 2']));
-    expect(text).toContain('**strict, redis 8.2.2**');
+    expect(text).toContain('**durable, redis 8.2.2**');
     expect(text).toContain(
       '3 trials of commit 0123abcd: 1,950 writes acknowledged, 1,950 of them confirmed by a replica; 1 lost',
     );
@@ -220,13 +212,13 @@ describe('the report', () => {
   it('shows runs with a different load separately', () => {
     const text = table([outcome(), outcome({ pause: 1 }), outcome({ pause: 1 })]);
     expect(text.match(/^\*\*.*$/gm)).toEqual([
-      '**strict, redis 8.2.2**',
-      '**strict, redis 8.2.2, writers that pause 1 ms**',
+      '**durable, redis 8.2.2**',
+      '**durable, redis 8.2.2, writers that pause 1 ms**',
     ]);
   });
 
   it('derives the measurement dates from the history file names', () => {
-    const on = (day: string) => outcome({ history: `strict-redis-kill-${Date.parse(day).toString(36)}.jsonl` });
+    const on = (day: string) => outcome({ history: `durable-redis-kill-${Date.parse(day).toString(36)}.jsonl` });
     expect(daysOf([on('2026-11-26T23:00Z'), on('2026-11-25T01:00Z')])).toBe('2026-11-25 to 2026-11-26');
     expect(daysOf([on('2026-11-25T23:00Z'), on('2026-11-25T01:00Z')])).toBe('2026-11-25');
   });
@@ -265,10 +257,10 @@ describe('the report pages', () => {
       'bench/records/clients.md',
       'docs/evidence.md',
       'bench/records/benchmarks.md',
-      'bench/records/faults/strict.md',
+      'bench/records/faults/durable.md',
       'bench/records/faults/cache.md',
     ]);
-    expect(pages.get('bench/records/faults/strict.md')?.match(/^## .*$/gm)).toEqual([
+    expect(pages.get('bench/records/faults/durable.md')?.match(/^## .*$/gm)).toEqual([
       '## redis 8.2.2',
       '## redis 8.2.2, writers that pause 1 ms',
     ]);
@@ -278,7 +270,7 @@ describe('the report pages', () => {
 
   it("show each profile's lost acknowledged writes in the README", () => {
     const readme = readmeOf(...[0, 30].map((lost) => outcome({ lost, acknowledged: 1000 })));
-    expect(readme).toContain('Of all acknowledged writes, `strict` lost 30 of 2,000.');
+    expect(readme).toContain('Of all acknowledged writes, `durable` lost 30 of 2,000.');
   });
 
   it('count the writes that a failed trial lost in the README', () => {

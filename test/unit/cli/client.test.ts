@@ -31,7 +31,7 @@ test.each<[string, RedisSentinelProps]>([
 });
 
 test('client prints an environment file, with the other requirements as comments', () => {
-  const cwd = folderWith({ 'production.yaml': 'profile: strict' });
+  const cwd = folderWith({ 'production.yaml': 'profile: durable' });
   const { status, stdout } = run(['client', 'production.yaml', '--prefix', 'CACHE'], { cwd });
   expect(status).toBe(0);
   expect(

@@ -277,12 +277,6 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ['The Sentinel of cache-1 reports the master cache-0 as down by quorum and failing over.'],
   ],
   [
-    'a fenced master',
-    { facts: { 0: { isFenced: true } } },
-    'unhealthy',
-    ['cache-0: Writes are paused, because the master cannot reach its replicas or the Sentinels.'],
-  ],
-  [
     'a switchover',
     { agents: { 0: { isSwitchingOver: true } } },
     'unhealthy',

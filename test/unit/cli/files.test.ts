@@ -112,7 +112,7 @@ test.each([
   ['charts/prod/shop.yaml', ['charts/_base.yaml'], ['extends: ../_base.yaml']],
   ['charts/prod/shop.yaml', ['charts/_base.yaml', 'charts/prod/_env.yaml'], ['extends: _env.yaml']],
 ])('init %s extends the nearest of %j, and overrides nothing', (file, bases, expected) => {
-  const cwd = folderWith(Object.fromEntries(bases.map((base) => [base, 'profile: strict\n'])));
+  const cwd = folderWith(Object.fromEntries(bases.map((base) => [base, 'profile: durable\n'])));
   expect(run(['init', file], { cwd })).toMatchObject({ status: 0, stderr: '' });
   expect(readFileSync(join(cwd, file), 'utf8').match(/^\w.*/gm)).toEqual(expected);
 });

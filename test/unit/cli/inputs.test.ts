@@ -14,7 +14,7 @@ import { FakeKubectl } from './support/fake-kubectl.js';
 
 const SHOP = `
 namespace: caches
-profile: strict
+profile: durable
 servers: 5
 failover: { downAfter: 7s }
 auth: { secret: { name: vault } }
@@ -34,7 +34,7 @@ function appFolder(): string {
   new RedisSentinel(chart, 'Search', { name: 'search' }).moveProgramsTo(programs);
   new RedisSentinel(chart, 'Shop', {
     name: 'shop',
-    profile: Profile.STRICT,
+    profile: Profile.DURABLE,
     servers: 5,
     failover: { downAfter: Duration.seconds(7) },
     auth: Auth.fromSecret('vault'),

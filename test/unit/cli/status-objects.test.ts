@@ -278,15 +278,15 @@ describe('a pod that cannot be scheduled', () => {
   });
 });
 
-test.each<Deviation>([{ agents: { 0: { isSwitchingOver: true } } }, { facts: { 0: { isFenced: true } } }])(
-  'a master that is still stopping with %j is not reported if the servers are scaled to zero',
-  async (deviation) => {
-    const { pods } = observed(deviation);
-    expect(await texts(unchanged, { pods })).toHaveLength(1);
-    const scaledDown = patched('StatefulSet cache', { replicas: 0 });
-    expect(await texts(scaledDown, { pods })).toEqual(['StatefulSet cache is scaled to 0.']);
-  },
-);
+test.each<Deviation>([
+  { agents: { 0: { isSwitchingOver: true } } },
+  { facts: { 0: { master: { replicasInSync: 0, minReplicas: 1 } } } },
+])('a master that is still stopping with %j is not reported if the servers are scaled to zero', async (deviation) => {
+  const { pods } = observed(deviation);
+  expect(await texts(unchanged, { pods })).toHaveLength(1);
+  const scaledDown = patched('StatefulSet cache', { replicas: 0 });
+  expect(await texts(scaledDown, { pods })).toEqual(['StatefulSet cache is scaled to 0.']);
+});
 
 test('a missing master is a symptom of a scale to zero, but not of a scale to two', async () => {
   const { pods } = observed({ servers: { 0: { role: 'replica', priority: 100, linkUp: false } } });

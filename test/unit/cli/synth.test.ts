@@ -44,7 +44,7 @@ test('warns about outdated images, and writes the same manifest on any date', ()
 test('reports which topologies changed', () => {
   const cwd = folderWith(VALID);
   run(['synth'], { cwd });
-  writeFileSync(join(cwd, 'charts/two.yaml'), 'profile: strict\n');
+  writeFileSync(join(cwd, 'charts/two.yaml'), 'profile: durable\n');
   const { stdout } = run(['synth'], { cwd });
   expect(stdout).toBe('dist/one unchanged\ndist/two changed\n');
 });

@@ -25,8 +25,8 @@ test.each([
   ['', 'rr-', false],
   ['', '---', false],
   ['profile: cache', 'r-r', false],
-  ['servers: 5\nprofile: strict', 'r-rrr', false],
-  ['servers: 5\nprofile: strict', 'r-rr-', true],
+  ['servers: 5\nprofile: durable', 'r-rrr', false],
+  ['servers: 5\nprofile: durable', 'r-rr-', true],
 ])('diff and status agree on the risk of updating %j with the pods %s', (text, states, isRisky) => {
   const [found, pods] = [objectsOf(text), podsOf(states)];
   const after = objectsOf(`${text}\nmemory: 2Gi`);

@@ -24,7 +24,7 @@ const digest = `sha256:${'a'.repeat(64)}`;
 
 /** The props that each subject can have, besides its default. */
 const SUBJECTS: readonly (readonly RedisSentinelProps[])[] = [
-  [Profile.STRICT, Profile.DURABLE, Profile.CACHE].map((profile) => ({ profile })),
+  [Profile.ASYNC, Profile.DURABLE, Profile.CACHE].map((profile) => ({ profile })),
   [
     { engine: Engine.valkey() },
     { engine: Engine.of({ kind: 'redis', version: REDIS_VERSION, digest }) },

@@ -4,7 +4,7 @@ import { amountOf } from '../../../src/constructs/schema/quantities.js';
 import { Network, Profile, type RedisSentinelProps, Tls } from '../../../src/index.js';
 import { type PlainObject, type Synthesized, synth } from './synth.js';
 
-const OTHER_PROFILES = ['ASYNC', 'STRICT', 'CACHE'] as const;
+const OTHER_PROFILES = ['ASYNC', 'CACHE'] as const;
 
 const durable = (props: RedisSentinelProps = {}) => synth({ profile: Profile.DURABLE, ...props });
 
@@ -121,11 +121,5 @@ describe('the durable profile', () => {
     const probe = pod.initContainers.find(({ name }: PlainObject) => name === 'gateway').livenessProbe;
     const grace = probe.terminationGracePeriodSeconds ?? pod.terminationGracePeriodSeconds;
     expect(probe.periodSeconds * probe.failureThreshold + probe.timeoutSeconds + grace).toBeLessThanOrEqual(20);
-  });
-
-  it('has the rules of strict', () => {
-    expect(() => durable({ servers: 5, writeSafety: { minReplicasToWrite: 1 } })).toThrow(
-      /at least 2 with 5 servers in the durable/,
-    );
   });
 });

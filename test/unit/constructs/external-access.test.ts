@@ -93,7 +93,7 @@ describe('access.external', () => {
 });
 
 test('a topology without access.external and without the durable profile has no gateway', () => {
-  const { all } = synth({ profile: Profile.STRICT });
+  const { all } = synth({ profile: Profile.ASYNC });
   const names = all('ConfigMap').map(({ metadata }) => metadata.name);
   expect(JSON.stringify([names, all('StatefulSet'), all('Service')])).not.toMatch(/gateway|external/);
 });

@@ -253,7 +253,7 @@ describe('profiles', () => {
       },
     },
     {
-      profile: Profile.STRICT,
+      profile: Profile.DURABLE,
       told: {
         DOWN_AFTER_MS: '3000',
         MIN_REPLICAS: '1',

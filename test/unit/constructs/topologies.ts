@@ -153,7 +153,7 @@ export const EVERY_PROP: Required<
 /** Valid topologies that cover the main variants, keyed by test title. */
 export const TOPOLOGIES: Record<string, RedisSentinelProps> = {
   'the defaults': {},
-  'the strict profile': { profile: Profile.STRICT, namespace: 'caches' },
+  'the durable profile': { profile: Profile.DURABLE, namespace: 'caches' },
   'the cache profile': { profile: Profile.CACHE },
   'bounded stale reads': { maxReadStaleness: Duration.millis(100) },
   'five servers': { servers: 5, writeSafety: { minReplicasToWrite: 2 } },

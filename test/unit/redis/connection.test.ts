@@ -46,27 +46,6 @@ describe('replies', () => {
     expect(connection.state).toBe('ready');
   });
 
-  test('a command with CLIENT REPLY SKIP is sent just before its main command, and consumes no reply', async () => {
-    let isSkipped = false;
-    const server = await serve((command) => {
-      const answer = isSkipped ? undefined : echo(command, undefined as never);
-      isSkipped = command.join(' ') === 'CLIENT REPLY SKIP';
-      return isSkipped ? undefined : answer;
-    });
-    const connection = open(server.endpoint);
-    const outcomes = await Promise.all([
-      connection.send(['ECHO', 'a']),
-      connection.send(['WAIT', '1', '100'], 1000, ['PUBLISH', 'channel', '?']),
-      connection.send(['ECHO', 'b']),
-    ]);
-    expect(outcomes.map((outcome) => outcome.kind === 'reply' && outcome.reply)).toEqual([
-      'ECHO a',
-      'WAIT 1 100',
-      'ECHO b',
-    ]);
-    expect(server.commands.map(([name]) => name)).toEqual(['ECHO', 'CLIENT', 'PUBLISH', 'WAIT', 'ECHO']);
-  });
-
   test('setup commands are sent after AUTH and before all other commands', async () => {
     const server = await serve(withPassword);
     const connection = open(

@@ -33,7 +33,7 @@ test.each([
     'memory: [1Gi]',
     "1:9: 'memory' must be a size such as 1Gi (units: Ki, Mi, Gi, Ti, or the decimal k, M, G, T), got a list",
   ],
-  ['profile: strickt', "1:10: 'profile' must be durable, async, strict or cache, got 'strickt'; did you mean strict?"],
+  ['profile: durabel', "1:10: 'profile' must be durable, async or cache, got 'durabel'; did you mean durable?"],
   ['engine: memcached', "1:9: 'engine' must be redis, valkey, { redis: … } or { valkey: … }, got 'memcached'"],
   ['engine: { image: x }', "1:9: 'engine' must be redis, valkey, { redis: … } or { valkey: … }, got keys (image)"],
   ['engine: { redis: "8.2.2", tag: x }', "1:27: 'engine.tag' is unknown here. Use 'engine: { redis: "],

@@ -14,7 +14,7 @@ function said(...lines: string[]): string[] {
 test.each<[string, string[], string]>([
   [
     'a key indented under a scalar value',
-    ['profile: strict', '', 'memory: 1Gi', '  verification: true'],
+    ['profile: durable', '', 'memory: 1Gi', '  verification: true'],
     "4:3: 'verification' has the wrong indentation. Use no spaces to align it with 'memory'.",
   ],
   [
@@ -59,7 +59,7 @@ test.each<[string, string[], string]>([
   ],
   [
     'a missing space after the colon',
-    ['servers: 3', 'memory:1Gi', 'profile: strict'],
+    ['servers: 3', 'memory:1Gi', 'profile: durable'],
     "2:8: a space is missing after the colon. Write 'memory: 1Gi'.",
   ],
   [

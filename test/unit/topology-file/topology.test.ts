@@ -242,7 +242,7 @@ test.each<[string, Partial<RedisSentinelProps>]>([
   ['engine: { valkey: "8.1.1" }', { engine: Engine.valkey('8.1.1') }],
   ['sentinels: with-servers', { sentinels: Sentinels.withServers() }],
   ['maxReadStaleness: 100ms', { maxReadStaleness: Duration.millis(100) }],
-  ['profile: strict', { profile: Profile.STRICT }],
+  ['profile: durable', { profile: Profile.DURABLE }],
   ['profile: cache', { profile: Profile.CACHE }],
   ['auth: { secret: {} }', { auth: Auth.fromSecret() }],
   ['auth: { generated: {} }', { auth: Auth.generated({}) }],

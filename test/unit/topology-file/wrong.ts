@@ -618,10 +618,10 @@ export const WRONG: readonly Wrong[] = [
       "1:38: 'persistence.claim.labels' must have values of at most 63 letters, digits, hyphens, dots and underscores, got 'b c'. Change the value, or make it an annotation.",
   },
   {
-    topology: `profile: strict\npersistence: { snapshots: {} }`,
+    topology: `profile: durable\npersistence: { snapshots: {} }`,
     by: 'rules',
     message:
-      "2:14: 'persistence' must have an append-only file in the strict profile. Add 'appendOnly: {}', or set 'profile: async'. With snapshots only, writes since the last snapshot could be lost.",
+      "2:14: 'persistence' must have an append-only file in the durable profile. Add 'appendOnly: {}', or set 'profile: async'. With snapshots only, writes since the last snapshot could be lost.",
   },
   {
     topology: 'pod: { tolerations: [{ operator: Equal }] }',

@@ -81,7 +81,6 @@ function monitoredTopologyOf(settings: TopologySettings): MonitoredTopology {
     sentinels,
     pods: servers + (hasSeparateSentinels ? sentinels : 0),
     downAfter: seconds(settings.downAfter),
-    strict: settings.profile.values.strict,
     hasVolumes: storage !== undefined,
     appendOnly: storage !== undefined && fsync !== 'none',
     snapshots: storage !== undefined && save.length > 0,
@@ -92,7 +91,7 @@ function monitoredTopologyOf(settings: TopologySettings): MonitoredTopology {
     masterProxies: access.master !== undefined,
     hasMover: (settings.migrateFrom ?? settings.migrateTo) !== undefined,
     hasGateway: hasGateway(settings),
-    hasRelay: settings.profile.values.holdsReplies,
+    hasRelay: settings.profile.values.isDurable,
     isSite: settings.standbyOf !== undefined,
     backup: settings.backup && {
       overdueAfter: overdueAfter(settings.backup.schedule),

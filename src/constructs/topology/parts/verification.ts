@@ -46,7 +46,7 @@ export function addVerification(
     proxyRoles,
     minReplicasToWrite: settings.minReplicasToWrite,
     maxLagSeconds: settings.maxLag.toSeconds(),
-    holdsReplies: settings.profile.values.holdsReplies,
+    isDurable: settings.profile.values.isDurable,
   });
 }
 

@@ -159,7 +159,7 @@ export function addMemberServices({ scope, settings, names, part }: TopologyCont
       external: access.external,
       servers: serverPods(settings),
       sentinels: sentinelPods(settings),
-      holdsReplies: profile.values.holdsReplies,
+      isDurable: profile.values.isDurable,
     });
   }
   return sentinelService;

@@ -170,7 +170,7 @@ export function* engineRules(
   props: EngineProps,
 ): Generator<Violation> {
   const oldestOfAnyProfile = OLDEST_VERSION[engine.kind];
-  const oldest = profile.values.holdsReplies ? OLDEST_DURABLE_VERSION[engine.kind] : oldestOfAnyProfile;
+  const oldest = profile.values.isDurable ? OLDEST_DURABLE_VERSION[engine.kind] : oldestOfAnyProfile;
   if (!/^\d+\.\d+(\.\d+)?(-[\w.-]+)?$/.test(engine.version)) {
     yield {
       path: ['engine', 'version'],

@@ -43,7 +43,7 @@ export function resolveFailover({ failover = {} }: FailoverProps, { profile }: P
     downAfter,
     failoverTimeout: failover.failoverTimeout ?? Duration.seconds(10),
     tiltPeriod: failover.tiltPeriod ?? Duration.millis(Math.min(5000, 3 * milliseconds(downAfter))),
-    detectNodeLoss: failover.detectNodeLoss ?? profile.values.holdsReplies,
+    detectNodeLoss: failover.detectNodeLoss ?? profile.values.isDurable,
     switchOverOnSlowDisk: failover.switchOverOnSlowDisk ?? true,
     parallelSyncs: failover.parallelSyncs ?? 1,
     pollPeriods: {
@@ -65,8 +65,8 @@ interface Bound {
 }
 
 export function* nodeLossRules({ detectNodeLoss, profile }: FailoverSettings & ProfileSettings): Generator<Violation> {
-  const { name, holdsReplies } = profile.values;
-  if (!detectNodeLoss || holdsReplies) return;
+  const { name, isDurable } = profile.values;
+  if (!detectNodeLoss || isDurable) return;
   yield {
     path: ['failover', 'detectNodeLoss'],
     message: `'detectNodeLoss' must be false in the ${name} profile. Set 'profile: durable', or remove 'detectNodeLoss' and lower 'downAfter' for a faster failover. Except in durable, the replaced master could still acknowledge writes.`,

@@ -103,14 +103,14 @@ const MAX_COUNT = 99;
 
 export function* memberRules(settings: MemberSettings & ProfileSettings): Generator<Violation> {
   const { servers, sentinels, quorum, hasSeparateSentinels } = settings;
-  const { name, strict } = settings.profile.values;
+  const { name, isDurable } = settings.profile.values;
   // The profile's own minimum would stop all writes after the loss of one of two servers.
   const withoutMinimum = servers <= 2 && name !== 'cache' ? " plus 'writeSafety: { minReplicasToWrite: 0 }'" : '';
-  const evenFix = `${strict ? "'profile: async' and " : ''}'sentinels: { separate: { count: 3 } }'${withoutMinimum}`;
+  const evenFix = `${isDurable ? "'profile: async' and " : ''}'sentinels: { separate: { count: 3 } }'${withoutMinimum}`;
   if (!Number.isInteger(servers) || servers < 2) {
     yield {
       path: ['servers'],
-      message: `'servers' must be a whole number of at least ${strict ? `3 in the ${name} profile` : 2}, got ${servers}. Use 3, or 2 with ${evenFix}. A failover needs a replica to promote.`,
+      message: `'servers' must be a whole number of at least ${isDurable ? `3 in the ${name} profile` : 2}, got ${servers}. Use 3, or 2 with ${evenFix}. A failover needs a replica to promote.`,
     };
   } else if (servers > MAX_COUNT) {
     yield tooMany(['servers'], 'servers', servers, 'The master has to send every write to each replica.');

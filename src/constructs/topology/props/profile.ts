@@ -5,8 +5,8 @@ import { Profile } from '../../server/profile.js';
 /** The prop that selects a profile. */
 export interface ProfileProps {
   /**
-   * A preset that trades consistency against speed and availability. `durable` loses no acknowledged write. `async` and
-   * `strict` reply before a replica has the write. `cache` is for data that can be recomputed.
+   * A preset that trades consistency against speed and availability. `durable` loses no acknowledged write. `async`
+   * replies before a replica has the write. `cache` is for data that can be recomputed.
    * @default Profile.DURABLE
    * @example
    * Profile.CACHE
@@ -17,7 +17,7 @@ export interface ProfileProps {
 export type ProfileSettings = Required<ProfileProps>;
 
 export const profileKeys: EntriesOf<ProfileProps> = {
-  profile: named({ durable: Profile.DURABLE, async: Profile.ASYNC, strict: Profile.STRICT, cache: Profile.CACHE }),
+  profile: named({ durable: Profile.DURABLE, async: Profile.ASYNC, cache: Profile.CACHE }),
 };
 
 export function resolveProfile({ profile }: ProfileProps): ProfileSettings {

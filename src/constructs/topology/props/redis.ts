@@ -190,7 +190,7 @@ const unquoted = (text: string) => text.replace(/["']/g, '').trim();
 function* replicationDelayRules({ redisConfig, profile }: RedisSettings & ProfileSettings): Generator<Violation> {
   const name = 'repl-disable-tcp-nodelay';
   const isEnabled = directiveTexts(redisConfig[name] ?? false).some((text) => unquoted(text).toLowerCase() !== 'no');
-  if (!isEnabled || !profile.values.holdsReplies) return;
+  if (!isEnabled || !profile.values.isDurable) return;
   yield {
     path: ['redisConfig', name],
     message: `'redisConfig' must not enable '${name}' in the ${profile.values.name} profile. Remove it, or set 'profile: async'. It delays replication by up to 40 ms, and each reply waits for a replica.`,

@@ -2,7 +2,7 @@ import { Duration } from 'cdk8s';
 import type { FailoverSettings } from '../../agent/environment.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration, milliseconds, seconds } from '../../schema/quantities.js';
-import { count, flag } from '../../schema/value-kind.js';
+import { count } from '../../schema/value-kind.js';
 import { isWithin, type Violation } from '../../schema/violation.js';
 import { Profile } from '../../server/profile.js';
 import { isOddFrom3, type MemberSettings, majorityOfReplicas } from './members.js';
@@ -26,13 +26,6 @@ export interface WriteSafetyOptions {
    * @default Duration.seconds(2) - `3s` with the async profile
    */
   readonly maxLag?: Duration;
-  /**
-   * Pauses writes while too few replicas keep up, so that a failover loses at most `maxLag` + 2 s of writes. A pause also
-   * delays reads that follow a write on the same connection, and can abort a bulk load such as `redis-cli --pipe`.
-   * Without it, lag is only reported. The durable profile needs no pauses, because each reply waits for a replica.
-   * @default false - `true` with the strict profile
-   */
-  readonly flowControl?: boolean;
 }
 
 /** The props for write safety. */
@@ -59,7 +52,6 @@ export const safetyKeys: EntriesOf<SafetyProps> = {
     {
       minReplicasToWrite: count(1),
       maxLag: duration('2s'),
-      flowControl: flag(),
     },
     'writeSafety: { minReplicasToWrite: 1, maxLag: 2s }',
   ),
@@ -73,15 +65,13 @@ export function resolveSafety(
 ): SafetySettings {
   // With a majority of the pods, a master cannot accept writes while the other pods elect a new one. Separate Sentinels
   // can do that whichever servers the master reaches.
-  const needsMajority = profile.values.minReplicasToWrite > 0 && (profile.values.strict || !hasSeparateSentinels);
+  const needsMajority = profile.values.minReplicasToWrite > 0 && (profile.values.isDurable || !hasSeparateSentinels);
   const majority = needsMajority ? majorityOfReplicas(servers) : 0;
   const minReplicasToWrite = writeSafety.minReplicasToWrite ?? Math.max(profile.values.minReplicasToWrite, majority);
-  const flowControl = writeSafety.flowControl ?? profile.values.flowControl;
-  if (minReplicasToWrite === 0)
-    return { minReplicasToWrite, maxLag: Duration.seconds(0), flowControl: false, maxReadStaleness };
+  if (minReplicasToWrite === 0) return { minReplicasToWrite, maxLag: Duration.seconds(0), maxReadStaleness };
   // The cache profile has no maxLag, so the async profile's value applies if the user requires replicas.
   const lagProfile = profile.values.minReplicasToWrite > 0 ? profile : Profile.ASYNC;
-  return { minReplicasToWrite, maxLag: writeSafety.maxLag ?? lagProfile.values.maxLag, flowControl, maxReadStaleness };
+  return { minReplicasToWrite, maxLag: writeSafety.maxLag ?? lagProfile.values.maxLag, maxReadStaleness };
 }
 
 export function* writeSafetyRules(
@@ -109,17 +99,6 @@ export function* writeSafetyRules(
       message: `'maxLag' must not be set while 'minReplicasToWrite' is 0, got ${seconds(props.writeSafety.maxLag)} s. Set 'minReplicasToWrite: 1', or remove 'maxLag'. The lag only matters if writes require a replica.`,
     };
   }
-  if (props.writeSafety?.flowControl && settings.profile.values.holdsReplies) {
-    yield {
-      path: ['writeSafety', 'flowControl'],
-      message: `'flowControl' must not be true in the durable profile. Remove it, or set 'profile: async'. Each reply already waits for a replica, so writers cannot get ahead.`,
-    };
-  } else if (props.writeSafety?.flowControl && replicas === 0) {
-    yield {
-      path: ['writeSafety', 'flowControl'],
-      message: `'flowControl' must not be true while 'minReplicasToWrite' is 0. Set 'minReplicasToWrite: 1', or remove 'flowControl'. Writers are slowed only for the replicas that writes require.`,
-    };
-  }
   if (replicas > 0 && (!Number.isInteger(seconds(maxLag)) || seconds(maxLag) < 1)) {
     yield {
       path: ['writeSafety', 'maxLag'],
@@ -132,7 +111,7 @@ export function* stalenessRules({ maxReadStaleness, profile }: SafetySettings & 
   if (maxReadStaleness === undefined) return;
   const path = ['maxReadStaleness'];
   const ms = milliseconds(maxReadStaleness);
-  if (!profile.values.holdsReplies) {
+  if (!profile.values.isDurable) {
     yield {
       path,
       message: `'maxReadStaleness' must not be set in the ${profile.values.name} profile. Remove it, or set 'profile: durable'. Only durable limits how stale a read can be.`,
@@ -147,7 +126,7 @@ export function* stalenessRules({ maxReadStaleness, profile }: SafetySettings & 
 
 /** Whether the profile allows this number of servers. If not, any advice on the number of replicas would mislead. */
 function hasAllowedServers({ profile, servers }: MemberSettings & ProfileSettings): boolean {
-  return profile.values.strict ? isOddFrom3(servers) : servers >= 2;
+  return profile.values.isDurable ? isOddFrom3(servers) : servers >= 2;
 }
 
 /** Returns the fewest servers that have `replicas` after one loss. With a Sentinel in each pod, the number is odd. */
@@ -155,12 +134,12 @@ function serversFor(replicas: number, { hasSeparateSentinels }: MemberSettings):
   return replicas + (hasSeparateSentinels || replicas % 2 === 1 ? 2 : 3);
 }
 
-/** Rejects settings that would break the guarantee of the strict or durable profile. */
-export function* strictRules(
+/** Rejects settings that would break the guarantee of the durable profile. */
+export function* durableRules(
   settings: SafetySettings & MemberSettings & ProfileSettings & PersistenceSettings & RedisSettings,
 ): Generator<Violation> {
-  const { name, strict } = settings.profile.values;
-  if (!strict) return;
+  const { name, isDurable } = settings.profile.values;
+  if (!isDurable) return;
   const { minReplicasToWrite: replicas, servers } = settings;
   if (settings.hasSeparateSentinels) {
     yield {
@@ -204,9 +183,9 @@ export function* lagRules(
   { profile, maxLag, downAfter }: SafetySettings & ProfileSettings & FailoverSettings,
   { writeSafety }: SafetyProps,
 ): Generator<Violation> {
-  const { name, strict } = profile.values;
+  const { name, isDurable } = profile.values;
   const needed = Math.max(1, seconds(maxLag)) + 1;
-  if (!strict || seconds(downAfter) >= needed) return;
+  if (!isDurable || seconds(downAfter) >= needed) return;
   const why = 'An isolated master must refuse writes before a new one is elected.';
   if (writeSafety?.maxLag === undefined || seconds(downAfter) < 2) {
     yield {

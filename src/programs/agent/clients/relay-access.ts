@@ -51,17 +51,17 @@ export class RelayAccessWriter {
 
 /**
  * Returns the ACL rules that apply to every user except the pod's own agent:
- * - In `strict` and `durable`, they forbid role changes (rule 1 in docs/protocol.md).
+ * - In `durable`, they forbid role changes (rule 1 in docs/protocol.md).
  * - In `durable` on Valkey, they forbid `CLIENT CAPA`. After `CLIENT CAPA redirect`, a replica would send a client straight
  *   to the master, bypassing the gateway.
  */
 export function commonAclRules({
   engine,
   gatewayPort,
-  strict,
-}: Pick<AgentSettings, 'engine' | 'gatewayPort' | 'strict'>): string[] {
+  isDurable,
+}: Pick<AgentSettings, 'engine' | 'gatewayPort' | 'isDurable'>): string[] {
   return [
-    ...(strict ? ['-replicaof', '-slaveof', '-failover'] : []),
+    ...(isDurable ? ['-replicaof', '-slaveof', '-failover'] : []),
     ...(engine === 'valkey' && gatewayPort !== undefined ? ['-client|capa'] : []),
   ];
 }

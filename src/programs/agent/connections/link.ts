@@ -37,7 +37,6 @@ export const AGENT_LIMITS: ParserLimits = { ...LIMITS, replyBytes: 6 * 1024 * 10
 
 interface SentCommand {
   readonly args: readonly string[];
-  readonly noReplyCommand?: readonly string[];
   readonly timeoutMs?: number;
 }
 
@@ -68,11 +67,10 @@ export class Link {
    * Sends a command and calls `done` exactly once.
    * @param timeoutMs how long to wait for the reply. By default, waits until the reply arrives or the connection
    *   closes.
-   * @param noReplyCommand a command to send first, with its reply suppressed
    */
-  ask(args: readonly string[], done: OutcomeCallback, timeoutMs?: number, noReplyCommand?: readonly string[]): void {
+  ask(args: readonly string[], done: OutcomeCallback, timeoutMs?: number): void {
     const attempts = this.props.keys.accepted === undefined ? 1 : 2;
-    this.send({ args, noReplyCommand, timeoutMs }, done, attempts);
+    this.send({ args, timeoutMs }, done, attempts);
   }
 
   /** Like `ask()`, but returns the outcome as a promise, and always has a timeout. */
@@ -104,8 +102,8 @@ export class Link {
   private send(query: SentCommand, done: OutcomeCallback, attempts: number): void {
     this.session ??= this.open();
     const { session } = this;
-    const { args, timeoutMs, noReplyCommand } = query;
-    void session.connection.send(args, timeoutMs, noReplyCommand).then((outcome) => {
+    const { args, timeoutMs } = query;
+    void session.connection.send(args, timeoutMs).then((outcome) => {
       if (outcome.kind === 'denied' && session.readyAt === undefined && attempts > 1) {
         if (this.session === undefined || this.session === session) this.usesSecondPassword = !this.usesSecondPassword;
         this.end(session);

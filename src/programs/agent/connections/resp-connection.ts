@@ -5,8 +5,6 @@ import { Link, type LinkProps } from './link.js';
 /** A query that the agent polls: its commands and the handler for the reply. */
 export interface RespQuery {
   commands(): readonly (readonly string[])[];
-  /** A command that is sent before `commands()`. Its reply is suppressed, so the agent has one reply less to handle. */
-  readonly noReplyCommand?: readonly string[];
   /**
    * Stores the reply to the query's last command in the observed state, and returns:
    * - `true` if the state was updated
@@ -47,7 +45,7 @@ export class RespConnection implements PeerConnection<RespQuery> {
         if (isLast) done(endOf(outcome, (reply) => query.take(reply, askedAt, earlier)));
         else if (outcome.kind === 'reply') earlier.push(outcome.reply);
       };
-      this.link.ask(command, take, undefined, index === 0 ? query.noReplyCommand : undefined);
+      this.link.ask(command, take);
     }
   }
 

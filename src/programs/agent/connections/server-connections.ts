@@ -23,7 +23,7 @@ export class ServerConnections {
     const { settings } = this.context;
     const host = purpose === 'peer' ? address : settings.local;
     const connection = new RespConnection(serverLink(this.context, host, purpose), events);
-    if (purpose !== 'confirm') this.links.set(address, connection.link);
+    this.links.set(address, connection.link);
     return connection;
   }
 

@@ -1,9 +1,7 @@
-import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
 import type { Reply } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
-import type { MemberAddress, PodConfig } from '../state/observed-state.js';
+import type { MemberAddress } from '../state/observed-state.js';
 import type {
-  ConfirmationResult,
   ConnectionPurpose,
   MutableSentinelState,
   MutableServerState,
@@ -55,27 +53,7 @@ export class SocketTransport implements Transport<RespQuery> {
     return serverQueries(seen, memberNames, isOwn ? settings : undefined);
   }
 
-  confirmQuery(confirmed: (round: ConfirmationResult) => boolean): RespQuery {
-    return confirmQuery(this.context.plan, confirmed);
-  }
-
   sentinelQueries(address: MemberAddress, seen: MutableSentinelState) {
     return this.sentinels.queries(address, seen);
   }
-}
-
-/** The timeout of each `WAIT`. A healthy replica acknowledges within one or two milliseconds. */
-const WAIT_TIMEOUT_MS = 100;
-
-function confirmQuery({ minReplicas }: PodConfig, confirmed: (round: ConfirmationResult) => boolean): RespQuery {
-  return {
-    // `WAIT` only waits for the last command that this connection replicated, so without a new one, old
-    // acknowledgements would count. `PUBLISH` is replicated but changes no data.
-    noReplyCommand: ['PUBLISH', CONFIRM_CHANNEL, '?'],
-    commands: () => [['WAIT', String(minReplicas), String(WAIT_TIMEOUT_MS)]],
-    take: (reply, askedAt) => {
-      if (typeof reply !== 'number') return false;
-      return confirmed({ askedAt, replicas: reply }) ? 'same' : true;
-    },
-  };
 }

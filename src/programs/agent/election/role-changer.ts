@@ -83,7 +83,7 @@ export class RoleChanger {
     const demotion = wasMaster ? [DROP_CLIENTS] : [];
     const { epoch: lastEpoch } = this.currentLogin();
     // If other clients may send REPLICAOF, no role may leave the server with a login that another topology accepts.
-    const ownLogin = plan.strict ? [] : [this.login({ epoch: lastEpoch })];
+    const ownLogin = plan.isDurable ? [] : [this.login({ epoch: lastEpoch })];
     this.usedLogin = role.kind === 'follower' ? this.currentLogin() : undefined;
     if (role.kind === 'sealed') {
       // Deleting a user also closes its connections.
@@ -96,7 +96,7 @@ export class RoleChanger {
       const users = names.map((name) => this.admitReplicas(name));
       this.send([...users, ...(role.isWritable ? [...ownLogin, ['REPLICAOF', 'NO', 'ONE']] : asHead)], done);
     } else {
-      const users = plan.strict ? [] : this.replicaUsers('any').map((name) => this.admitReplicas(name));
+      const users = plan.isDurable ? [] : this.replicaUsers('any').map((name) => this.admitReplicas(name));
       this.send(
         [...users, this.login(role), ['REPLICAOF', master as string, String(settings.serverPort)], ...demotion],
         done,
@@ -122,7 +122,7 @@ export class RoleChanger {
   private login({ epoch, isHeld }: Pick<Extract<Role, { kind: 'follower' }>, 'epoch' | 'isHeld'>): Command {
     const { plan, passwords } = this.context;
     const password = derivedPassword(passwords.used, 'replication');
-    const user = this.replicaUser(plan.strict ? epoch : 'any', this.currentLogin().requiredLineage);
+    const user = this.replicaUser(plan.isDurable ? epoch : 'any', this.currentLogin().requiredLineage);
     return ['CONFIG', 'SET', 'masteruser', isHeld ? HELD_USER : user, 'masterauth', password];
   }
 

@@ -102,7 +102,6 @@ export function createEndpoints(
         now: clock.now(),
         incarnation: agent.incarnation?.driver.status,
         waiting: waiting.all(server),
-        fenced: memory.saved.fenced,
         replicaLags: memory.lag.replicas.map(({ ordinal, lagMs }) => ({ ordinal, lagMs: Math.round(lagMs) })),
         isSwitchingOver: memory.switchover.current !== undefined,
         // The preStop hook withdraws its request before the server gets SIGTERM.
@@ -145,7 +144,6 @@ function factsOf(agent: Agent, volume: DiskUsageGauge | undefined): PodFacts {
       info?.role === 'master'
         ? { replicasInSync: countAcknowledging(observed, info), minReplicas, refusal }
         : undefined,
-    isFenced: memory.saved.fenced,
     replication: info?.role === 'master' ? replicationFacts(observed, memory) : undefined,
     workload: info && tasks.workload?.history.status(clock.now()),
     gatewayRefusedSecondsAgo: refusedAt === undefined ? undefined : (clock.now() - refusedAt) / 1000,
@@ -165,11 +163,10 @@ function factsOf(agent: Agent, volume: DiskUsageGauge | undefined): PodFacts {
   };
 }
 
-function replicationFacts(observed: ObservedState, { lag, throttle }: Memory): PodFacts['replication'] {
+function replicationFacts(observed: ObservedState, { lag }: Memory): PodFacts['replication'] {
   return {
     lagging: lag.replicas.filter(({ isLagging }) => isLagging),
     limitMs: lagLimit(observed.plan),
-    isThrottled: throttle !== undefined,
     serversWithoutAgent: serversWithoutAgent(observed, lag),
     failoverObstacle: whyNoFailover(observed, lag),
   };

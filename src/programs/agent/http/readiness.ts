@@ -69,9 +69,9 @@ function redis({ plan, servers }: ObservedState, now: number): string | undefine
  */
 function cannotConfirm({ plan, servers }: ObservedState, { member }: Memory): string | undefined {
   const info = servers.get(plan.me)?.info;
-  if (!plan.strict || info?.role !== 'replica') return undefined;
+  if (!plan.isDurable || info?.role !== 'replica') return undefined;
   if (info.isOnDisk === false) return 'the replica has not written its data to disk yet';
-  const isLagging = plan.holdsReplies && member.report?.replication?.lagging.includes(plan.ordinal);
+  const isLagging = member.report?.replication?.lagging.includes(plan.ordinal);
   return isLagging ? 'the lag exceeds maxLag' : undefined;
 }
 
@@ -96,7 +96,6 @@ function sentinel({ plan, sentinels }: ObservedState, now: number): string | und
 function master(observed: ObservedState, memory: Memory, now: number): NotReady | undefined {
   const { plan } = observed;
   if (observed.servers.get(plan.me)?.info?.role !== 'master') return certain('the server is a replica');
-  if (memory.saved.fenced) return certain('the master is isolated, and its writes are paused');
   if (pausesWrites(memory.switchover)) return certain('a switchover is in progress');
   if (memory.member.isDeposed) return certain('another master is being elected');
   const reported = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);

@@ -149,8 +149,8 @@ export class BackgroundTasks implements PeriodicTask {
   }
 
   private get shouldAcceptWrites(): boolean {
-    const { saved, switchover, member } = this.driver.memory;
-    const isPaused = saved.fenced || switchover.current !== undefined || member.isDeposed;
+    const { switchover, member } = this.driver.memory;
+    const isPaused = switchover.current !== undefined || member.isDeposed;
     return runningInfo(this.driver.observed)?.role === 'master' && !isPaused;
   }
 

@@ -168,10 +168,7 @@ export class Executor {
     void link?.request(command).then((outcome) => this.finish(number, resultOf(outcome)));
   }
 
-  /**
-   * Pauses writes on the local server, for a switchover or to fence an isolated master. In the durable profile, a
-   * switchover first waits for the gateway to send its pending replies. Fencing never waits.
-   */
+  /** Pauses writes on the local server. In `durable`, a switchover first waits for the gateway to send its pending replies. */
   private pause({ ms, drains, number }: Extract<Order, { do: 'pause' }>): void {
     const { local, gatewayPort } = this.context.settings;
     const pause = () => this.sendToLocal(['CLIENT', 'PAUSE', String(ms), 'WRITE'], number);

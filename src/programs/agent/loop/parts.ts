@@ -150,7 +150,7 @@ export class AgentParts {
       if (folder) this.host.log(event('files-kept', { folder }));
     }
     // A crashed master may have left writes that are not on disk, and the new process would report them as fsynced.
-    if (this.context.plan.holdsReplies) await flushIncrements(dataDir);
+    if (this.context.plan.isDurable) await flushIncrements(dataDir);
     const directives = await volume.prepareStart(data, substitute, needsFullSync);
     if (needsFullSync) await this.facts.write('skipped', false);
     return directives;

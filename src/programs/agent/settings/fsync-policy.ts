@@ -35,7 +35,7 @@ export class FsyncPolicy {
     const { run } = observed.server;
     const policy = this.wanted;
     // An earlier agent process may have left another policy in a durable master.
-    const initial = plan.holdsReplies ? undefined : this.configured;
+    const initial = plan.isDurable ? undefined : this.configured;
     const current = this.sent && this.sent.run === run ? this.sent.policy : initial;
     if (current === policy || !transport.localServer || run === undefined || clock.now() < this.retryAt) return current;
     const request = transport.localServer.request(['CONFIG', 'SET', 'appendfsync', policy], COMMAND_TIMEOUT_MS);
@@ -61,7 +61,7 @@ export class FsyncPolicy {
     this.apply();
     await this.sent?.done;
     // A busy server refuses the change. It would refuse the mark too, unless its script had just ended.
-    if (!this.context.plan.holdsReplies || this.sent?.policy === 'always') await writeMark();
+    if (!this.context.plan.isDurable || this.sent?.policy === 'always') await writeMark();
     this.marks--;
     this.apply();
   }
@@ -69,6 +69,6 @@ export class FsyncPolicy {
   private get wanted(): string {
     if (this.marks === 0 && this.isLeftToRelay()) return 'no';
     if (this.configured === 'always') return 'always';
-    return peerReports(this.context.observed).some(({ holdsReplies }) => holdsReplies) ? 'always' : this.configured;
+    return peerReports(this.context.observed).some(({ isDurable }) => isDurable) ? 'always' : this.configured;
   }
 }

@@ -97,7 +97,7 @@ export interface AgentReport extends Report {
   /** Whether an operator has chosen this server as the next master. */
   readonly hasOverride?: true;
   /** Whether the pod runs the durable profile. Pods differ while the profile changes. */
-  readonly holdsReplies?: boolean;
+  readonly isDurable?: boolean;
 }
 
 /** The state of the replicas, as the master of `epoch` has last reported it. Servers are given by ordinal. */
@@ -338,13 +338,6 @@ export interface ObservedState {
    * which the topology counts as active.
    */
   readonly incarnation?: ObservedIncarnation;
-  /**
-   * The number of replicas that confirmed the agent's latest test message, and when that message was sent. The agent
-   * sends `PUBLISH` followed by `WAIT minReplicas 100` on a dedicated connection.
-   */
-  readonly confirmed?: { readonly askedAt: number; readonly replicas: number };
-  /** The time at which the agent sent the WAIT that has not returned yet. Undefined if none is pending. */
-  readonly confirmPendingSince?: number;
   /**
    * When this replica's agent last received a heartbeat of the master's agent (`lastAt`), and since when those heartbeats
    * have arrived without a gap (`steadySince`). Undefined without `detectNodeLoss`.

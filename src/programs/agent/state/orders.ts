@@ -133,10 +133,6 @@ export interface PollNeeds {
   /** The maximum age, in milliseconds, of every Sentinel's claim to the next restart. */
   claims?: number;
   /**
-   * The maximum age, in milliseconds, of the count of replicas that confirm writes. The agent measures it with WAIT.
-   */
-  confirmed?: number;
-  /**
    * On a replica, how long to wait for the next heartbeat of the master's agent, in milliseconds. If none arrives in
    * that time, the decision functions run again.
    */

@@ -31,7 +31,7 @@ export function storedData(observed: ObservedState): StoredData | undefined {
     isSnapshot: observed.data.isSnapshot,
     isOutdated,
     isSynced: observed.plan.syncsWrites,
-    confirmsFromDisk: observed.plan.holdsReplies,
+    confirmsFromDisk: observed.plan.isDurable,
     repair,
     isUnreadable,
   };

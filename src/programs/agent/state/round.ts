@@ -96,7 +96,6 @@ function newNeeds(): PollNeeds {
     replicas: undefined,
     allReplicas: undefined,
     claims: undefined,
-    confirmed: undefined,
     heartbeat: undefined,
     cpu: undefined,
     agents: undefined,

@@ -4,12 +4,8 @@ import type { Substitute } from './orders.js';
 export interface SavedMemory {
   /** Whether the server was master when it was last observed. */
   readonly seenAsMaster: boolean;
-  /** Whether the master is isolated, so that its writes must stay paused. */
-  readonly fenced: boolean;
   /** Whether the agent may have paused the server's writes. */
   readonly paused: boolean;
-  /** Whether flow control is slowing the master's writers. */
-  readonly throttled?: boolean;
   /** The epoch in whose term the server skips rejected commands, because its master runs the same engine. */
   readonly skipsRejectedIn?: number;
   /** Whether the server's data may differ from its master's. `CONFIG RESETSTAT` can erase the server's own count. */

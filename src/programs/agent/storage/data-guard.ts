@@ -269,7 +269,7 @@ export class DataGuard {
   }
 
   private isInherited(term: Term, position: Position, next: Term | undefined): boolean {
-    const neededOffset = this.props.observed().plan.strict && position.wasMaster ? 0 : undefined;
+    const neededOffset = this.props.observed().plan.isDurable && position.wasMaster ? 0 : undefined;
     return next !== undefined && isInherited({ term, position, neededOffset }, next);
   }
 

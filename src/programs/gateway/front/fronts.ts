@@ -28,7 +28,7 @@ export async function startFronts(
   settings: GatewaySettings,
   log: Logger<LogEvent> = createLogger('gateway'),
 ): Promise<Fronts> {
-  const { front, bind: host, runDir, holdsReplies } = settings;
+  const { front, bind: host, runDir, isDurable } = settings;
   const fronts = new Map<Clients, Front>();
   if (!front) return fronts;
   const { external, members } = front;
@@ -46,14 +46,14 @@ export async function startFronts(
     const onLimit = limitLogger(log, clients, maxConnections);
     fronts.set(clients, new Front({ ...common, port, maxConnections, addressMap, onLimit }));
   };
-  if (holdsReplies) {
+  if (isDurable) {
     add('internal', SENTINEL_PORT, front.maxConnections, (isTls) =>
       isTls && settings.tls?.transition ? toRelayByName(members, resolved()) : toRelay,
     );
   }
   if (external) {
     add('external', EXTERNAL_FRONT_PORT, external.maxConnections, () =>
-      toExternal({ ...external, hasReadPorts: holdsReplies }, [members, resolved()]),
+      toExternal({ ...external, hasReadPorts: isDurable }, [members, resolved()]),
     );
   }
   await Promise.all([...fronts.values()].map((one) => one.listen()));

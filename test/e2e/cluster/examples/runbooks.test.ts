@@ -9,7 +9,7 @@ import { Shell } from '../support/documented.js';
 import type { KubeObject } from '../support/objects.js';
 import { diagnose, inPod, prepare, startRedis } from './support.js';
 
-const FILE = 'name: production\nprofile: strict\nmemory: 256Mi\n';
+const FILE = 'name: production\nprofile: durable\nmemory: 256Mi\n';
 /** Pauses the server first, because it would overwrite the damage with its next write or when it shuts down. */
 const PAUSE_SERVER = 'server=$(grep -lx redis-server /proc/[0-9]*/comm | cut -d/ -f3); kill -STOP $server';
 /** The delay lets the script exit before its container does. */

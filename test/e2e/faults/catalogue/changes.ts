@@ -40,10 +40,9 @@ export const CHANGES: readonly CatalogueFault[] = [
     needs: 'nothing',
     // Five pods must fit on three nodes.
     shape: { spread: Spread.PREFERRED },
-    // With five servers, `strict` and `durable` require two replicas. During the scale-down, one of the remaining two
+    // With five servers, `durable` requires two replicas. During the scale-down, one of the remaining two
     // is being replaced.
-    promises: ({ profile }) =>
-      profile === 'strict' || profile === 'durable' ? { ...planned(), outage: 10_000, goal: undefined } : planned(),
+    promises: ({ profile }) => (profile === 'durable' ? { ...planned(), outage: 10_000, goal: undefined } : planned()),
     async inject(target) {
       await target.becomes(5);
       await rolled(target);

@@ -7,7 +7,7 @@ import { isolated, undisturbed } from './guarantees.js';
 /** How long each disturbance lasts. */
 export const DISTURBANCE_SECONDS = numbered('FAULT_SECONDS', 60);
 
-/** A poor network has no outage limit, because the master is fenced repeatedly and clients drop their connections. */
+/** A poor network has no outage limit, because replies wait for the replicas, and clients drop their connections. */
 const AS_LONG_AS_IT_LASTS = DISTURBANCE_SECONDS * 1000;
 /** In seconds. A pause is shorter than the 0.9 s after which the master's node can be considered lost. */
 const AGENT_PAUSE = { pause: 0.7, between: 2.3 };

@@ -38,18 +38,15 @@ export const silent = ({ downAfter }: Facts): Guarantees => ({
 });
 
 /**
- * The guarantees when the master hangs. In `strict`, it is killed and replaced before Sentinel can fail over. In other
- * profiles it resumes after the failover, and without min-replicas it accepts writes until its agent demotes it.
+ * The guarantees when the master hangs. It resumes after the failover, and without min-replicas it accepts writes until
+ * its agent demotes it.
  */
-export const hung = (facts: Facts): Guarantees =>
-  facts.profile === 'strict'
-    ? { ...killed(facts), goal: facts.downAfter + 300, clingingClients: 'disconnected' }
-    : {
-        ...silent(facts),
-        clingingClients: 'disconnected',
-        twoMasters: facts.maxLag > 0 ? 'at-resumption' : 'while-cut-off',
-        lost: facts.maxLag > 0 ? 'in-flight' : 'any',
-      };
+export const hung = (facts: Facts): Guarantees => ({
+  ...silent(facts),
+  clingingClients: 'disconnected',
+  twoMasters: facts.maxLag > 0 ? 'at-resumption' : 'while-cut-off',
+  lost: facts.maxLag > 0 ? 'in-flight' : 'any',
+});
 
 /** The guarantees for a planned switchover. */
 export const switchedOver = (): Guarantees => ({ ...kept, lost: 'none', outage: 1000, goal: 500 });
@@ -60,7 +57,7 @@ export const isolated = (facts: Facts): Guarantees => ({
   lost: facts.maxLag > 0 ? 'cut-off' : 'any',
   lostConfirmed: 'none',
   clingingClients: 'disconnected',
-  twoMasters: facts.profile === 'strict' ? 'never' : 'while-cut-off',
+  twoMasters: 'while-cut-off',
 });
 
 /**

@@ -1,7 +1,6 @@
 import { App, Chart } from 'cdk8s';
 import { Rehearsal, type RehearsalOptions } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
-import { Profile } from '../../../../src/constructs/server/profile.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../../../src/constructs/topology/redis-sentinel.js';
 import { withFile } from '../../../support/patched-agent.js';
@@ -16,13 +15,12 @@ export interface AgentContext extends RehearsalOptions {
   readonly agent?: string;
 }
 
-/** Synthesizes a topology named `cache`, with a verification Job. Its profile is `async`, unless `props` sets one. */
+/** Synthesizes a topology named `cache`, with a verification Job. */
 export function objectsOf(props: RedisSentinelProps = {}): KubeObject[] {
   const chart = new Chart(new App(), 'test');
   new RedisSentinel(chart, 'cache', {
     name: 'cache',
     ...props,
-    profile: props.profile ?? Profile.ASYNC,
     verification: props.verification || true,
   });
   return chart.toJson();

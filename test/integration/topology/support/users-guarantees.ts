@@ -21,7 +21,7 @@ export function permissions(engine: Engine, skip = false): void {
   it.skipIf(skip)(
     'each user has only the permissions it needs, and failovers, switchovers and a drill still work',
     async () => {
-      const { rehearsal, master } = await startWithUsers({ engine, profile: Profile.STRICT });
+      const { rehearsal, master } = await startWithUsers({ engine, profile: Profile.DURABLE });
       expect(await refusals(rehearsal, master)).toEqual([]);
       expect(await sendAs(rehearsal, 'server', master, loginOf('shop'), ['SET', 'shop:a', '1'])).toMatchObject({
         reply: 'OK',
@@ -59,7 +59,7 @@ export function permissions(engine: Engine, skip = false): void {
       expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
       const verified = await rehearsal.verify();
       expect(verified?.code, verified?.output).toBe(0);
-      // A Sentinel starts its own failover if it notices the hang first. `strict` denies that (rule 1 of the protocol).
+      // A Sentinel starts its own failover if it notices the hang first. `durable` denies that (rule 1 of the protocol).
       expect((await refusedIn(rehearsal)).filter((line) => line !== 'sentinel command slaveof')).toEqual([]);
     },
     150_000,
@@ -82,7 +82,7 @@ export function permissions(engine: Engine, skip = false): void {
 /** Defines the test of password rotation with ACL users. */
 export function passwords(): void {
   it('rotating all passwords under load causes no error for a connected client and loses no write', async () => {
-    const { rehearsal, master } = await startWithUsers({ profile: Profile.STRICT });
+    const { rehearsal, master } = await startWithUsers({ profile: Profile.DURABLE });
     const old = asShop();
     const fresh = asShop('another one of shop’s');
     const own = (password: string) => ({ user: 'agent', password: derivedPassword(password, 'agent') });

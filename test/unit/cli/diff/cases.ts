@@ -4,7 +4,6 @@ import type { DiffFinding } from '../../../../src/cli/diff/finding.js';
 export type Case = readonly [string, string, string, DiffFinding['area'], DiffFinding['kind'], RegExp];
 
 const ASYNC = 'profile: async\n';
-const STRICT = 'profile: strict\n';
 const DURABLE = 'profile: durable\n';
 const SEPARATE = `${ASYNC}sentinels: { separate: { count: 3 } }\n`;
 const USERS = 'auth: { secret: {}, users: [{ name: shop }]';
@@ -86,9 +85,8 @@ export const CASES: readonly Case[] = [
   ],
   ['the master name', '', 'masterName: shop', 'topology', 'danger', /from `mymaster` to `shop`/],
   ['separate Sentinels', ASYNC, SEPARATE, 'topology', 'danger', /3 Sentinels in separate pods instead of 0/],
-  ['durable, for the guarantees', STRICT, DURABLE, 'guarantees', 'change', /master loses no acknowledged write/],
-  ['durable, for the clients', STRICT, DURABLE, 'clients', 'change', /Every reply waits for a replica/],
-  ['durable back to strict', DURABLE, STRICT, 'clients', 'change', /no longer wait/],
+  ['durable, for the guarantees', ASYNC, DURABLE, 'guarantees', 'change', /master loses no acknowledged write/],
+  ['durable, for the clients', ASYNC, DURABLE, 'clients', 'change', /Every reply waits for a replica/],
   ['durable back to async', DURABLE, ASYNC, 'clients', 'change', /no longer wait/],
   // Removed connections to another copy of the data.
   ['a removed standbyOf', STANDBY, '', 'topology', 'danger', /^`standbyOf` is removed/],
@@ -241,11 +239,11 @@ export const CASES: readonly Case[] = [
   ],
   [
     'a longer lag',
-    STRICT,
-    'profile: async',
+    ASYNC,
+    `${ASYNC}writeSafety: { maxLag: 4s }`,
     'guarantees',
     'change',
-    /isolates the master loses up to 5 s of writes \(before: up to 4 s of writes\)/,
+    /isolates the master loses up to 6 s of writes \(before: up to 5 s of writes\)/,
   ],
   [
     'a minority with a replica',
@@ -256,15 +254,7 @@ export const CASES: readonly Case[] = [
     /all writes until the partition heals/,
   ],
   ['no minimum of replicas', '', 'profile: cache', 'guarantees', 'change', /accepts writes without any replica/],
-  ['no fence', STRICT, ASYNC, 'guarantees', 'change', /not replicated yet \(before: .* none that `WAIT` confirmed/],
-  [
-    'flowControl',
-    ASYNC,
-    `${ASYNC}writeSafety: { flowControl: true }`,
-    'guarantees',
-    'change',
-    /master pauses its writers/,
-  ],
+  ['no relay', DURABLE, ASYNC, 'guarantees', 'change', /not replicated yet \(before: no acknowledged write/],
   ['downAfter', '', 'failover: { downAfter: 5s }', 'guarantees', 'change', /down after 5 s, instead of 3 s/],
   [
     'switchOverOnSlowDisk',
@@ -282,7 +272,6 @@ export const CASES: readonly Case[] = [
     'change',
     /loses the writes that are not on a replica's disk yet \(before: the last second\)/,
   ],
-  ['strict', '', 'profile: strict', 'guarantees', 'change', /all nodes loses .*none that `WAITAOF` confirmed/],
   ['eviction', '', 'maxmemoryPolicy: allkeys-lru', 'guarantees', 'change', /evicts keys with the policy `allkeys-lru`/],
   ['less memory', 'memory: 2Gi', 'memory: 1Gi', 'guarantees', 'danger', /If it uses more than that, it refuses writes/],
   ['shared nodes', 'spread: required', 'spread: preferred', 'guarantees', 'change', /may share a node/],
@@ -346,7 +335,6 @@ export const CASES: readonly Case[] = [
     /master Service cache-master:6379 is removed/,
   ],
   ['clients: no sidecar', 'access: { sidecar: true }', '', 'clients', 'change', /cache-sidecar is removed/],
-  ['clients: WAIT', STRICT, `${STRICT}servers: 5`, 'clients', 'change', /needs `WAIT 2` instead of `WAIT 1`/],
   [
     'clients: another external port',
     'network: open\naccess: { external: { host: a.example, firstPort: 30100 } }\nallowPlainText: true',

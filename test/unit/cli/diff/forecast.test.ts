@@ -12,7 +12,7 @@ const tls = (options: string) => `tls: { secret: {}, ${options} }`;
 
 /** The values that each subject of a topology file can have, besides its default. */
 const SUBJECTS: readonly (readonly string[])[] = [
-  ['profile: strict', 'profile: async', 'profile: cache'],
+  ['profile: async', 'profile: cache'],
   ['servers: 5', 'servers: 7'],
   ['engine: valkey', 'engine: { redis: 7.2.9 }'],
   ['memory: 512Mi', 'memory: 4Gi'],
@@ -109,7 +109,7 @@ test.each([
   ['', users('{ name: a }', 'used')],
   [users('{ name: a }', 'used'), users('{ name: a }', 'open')],
   ['standbyOf: { server: b }\nallowPlainText: true', ''],
-  ['profile: strict\nservers: 5', 'profile: strict'],
+  ['profile: durable\nservers: 5', 'profile: durable'],
 ])("the forecast for the edit from '%s' to '%s' is consistent", (before, after) => {
   const text = forecast(before, after) as string;
   expect(contradictionsIn(text, after), text).toEqual([]);

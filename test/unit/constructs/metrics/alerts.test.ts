@@ -47,9 +47,7 @@ const CONDITION_DELAYS = {
   ClientLimitReached: 1.5,
   AppendOnlyFails: 2,
   SnapshotsFail: 2,
-  Fenced: 1.5,
   WritesRefused: 2,
-  WritesThrottled: 5,
   ReplicaLagging: 5,
   CommandRejected: 5,
   AgentsUnreachable: 5,
@@ -405,11 +403,11 @@ describe.runIf(PROMTOOL)('in promtool', () => {
   });
 
   it('the test detects both an unexpected alert and a missing alert', () => {
-    const { inputSeries } = agents('condition', { pod: 'cache-0', type: 'Fenced' }, 1);
-    const [ever, never] = [silent('one'), firing('another', 21, { Fenced: 1 })];
+    const { inputSeries } = agents('condition', { pod: 'cache-0', type: 'WritesRefused' }, 1);
+    const [ever, never] = [silent('one'), firing('another', 21, { WritesRefused: 1 })];
     const told = verdict({ input_series: inputSeries, promql_expr_test: [ever, never] });
-    expect(told).toMatch(/# one".*\n.*exp: nil\n.*got: .*RedisSentinelFenced/);
-    expect(told).toMatch(/# another".*\n.*exp: .*RedisSentinelFenced.*\n.*got: nil/);
+    expect(told).toMatch(/# one".*\n.*exp: nil\n.*got: .*RedisSentinelWritesRefused/);
+    expect(told).toMatch(/# another".*\n.*exp: .*RedisSentinelWritesRefused.*\n.*got: nil/);
   });
 
   it('the Waiting alert includes the reason', () => {

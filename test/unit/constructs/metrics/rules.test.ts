@@ -125,12 +125,6 @@ describe('alerts are omitted', () => {
       ['RestoreTestTooOld'],
     ],
     [
-      'for the fence in the async profile',
-      { ...RULES, profile: MONITORED.profile },
-      { ...RULES, profile: Profile.ASYNC },
-      ['Fenced'],
-    ],
-    [
       'for volumes without persistence',
       { ...RULES, profile: Profile.ASYNC },
       { ...RULES, profile: Profile.ASYNC, persistence: Persistence.none() },
@@ -197,7 +191,7 @@ describe('the PrometheusRule', () => {
       metrics: { rules: true, monitor: { interval: Duration.seconds(interval) } },
     };
     const timeOf = (name: string) => alertsOf(props).find(({ alert }) => alert === `RedisSentinel${name}`)?.for;
-    expect(['NoMaster', 'Fenced', 'ReplicaOutOfSync', 'AgentsMissing'].map(timeOf)).toEqual(times);
+    expect(['NoMaster', 'WritesRefused', 'ReplicaOutOfSync', 'AgentsMissing'].map(timeOf)).toEqual(times);
   });
 
   it('is not created by default', () => {

@@ -22,7 +22,6 @@ test.each([
   { persistence: { appendOnly: { fsync: 'everysec' } } },
   { engine: { redis: '7.2.9' } },
   { writeSafety: { minReplicasToWrite: 0 } },
-  { writeSafety: { flowControl: true } },
   { writeSafety: { maxLag: '5s' } },
   { failover: { downAfter: '1s' } },
 ])('%j gets one error, and is valid in each profile that the error names', (keys) => {

@@ -4,6 +4,7 @@ import { Topology } from '../../../../src/constructs/topology/settings.js';
 import { Auth, Profile, type RedisSentinelProps, Sentinels } from '../../../../src/index.js';
 import { EVERY_PROP, TOPOLOGIES } from '../topologies.js';
 import { BACKUP } from './refusals/backup.js';
+import { DURABLE } from './refusals/durable.js';
 import { ENGINE } from './refusals/engine.js';
 import { FAILOVER } from './refusals/failover.js';
 import { MEMBERS } from './refusals/members.js';
@@ -11,7 +12,6 @@ import { NAMES } from './refusals/names.js';
 import { PASSWORD } from './refusals/password.js';
 import type { Refusal } from './refusals/refusal.js';
 import { SIZES } from './refusals/sizes.js';
-import { STRICT } from './refusals/strict.js';
 import { TLS } from './refusals/tls.js';
 import { WRITE_SAFETY } from './refusals/write-safety.js';
 
@@ -25,7 +25,7 @@ const REFUSALS: Record<string, readonly Refusal[]> = {
   members: MEMBERS,
   'write safety': WRITE_SAFETY,
   backups: BACKUP,
-  'the strict profile': STRICT,
+  'the durable profile': DURABLE,
   failover: FAILOVER,
   sizes: SIZES,
   engine: ENGINE,

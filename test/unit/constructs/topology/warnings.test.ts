@@ -29,7 +29,7 @@ test.each([
   ],
   ['redisConfig: { log-format: json }', /log-format is not a known directive of redis/],
   ['profile: durable\nmaxmemoryPolicy: allkeys-lru', /deletes keys whose writes `profile: durable` has confirmed/],
-  ['profile: strict\nmaxmemoryPolicy: volatile-ttl', /deletes keys whose writes `profile: strict` has confirmed/],
+  ['profile: durable\nmaxmemoryPolicy: volatile-ttl', /deletes keys whose writes `profile: durable` has confirmed/],
   [
     'redisConfig: { activedefrag: true }\nioThreads: 2\nresources: { redis: { cpu: 2 } }',
     /activedefrag can crash redis with ioThreads/,

@@ -4,17 +4,17 @@ import { type FaultResult, measure } from '../../../../simulator/scenarios/scena
 import { CATALOGUE as ON_CLUSTER } from '../../../e2e/faults/catalogue.js';
 import { CONFIRMED, shape, UNCONFIRMED } from './support.js';
 
-const strict = shape('profile: strict');
-const byDefault = shape('profile: async');
+const durable = shape('profile: durable');
+const lossy = shape('profile: async');
 const cache = shape('profile: cache');
 
-const seeds = (of: typeof strict, fault: string, load = UNCONFIRMED): FaultResult[] =>
+const seeds = (of: typeof durable, fault: string, load = UNCONFIRMED): FaultResult[] =>
   [1, 2, 3].map((seed) => measure({ shape: of, fault, load }, seed));
 
 it('gives the same result and the same events for the same seed', () => {
   const run = () => {
     const notes: unknown[] = [];
-    const result = measure({ shape: strict, fault: 'master killed', load: CONFIRMED }, 7, (...note) =>
+    const result = measure({ shape: durable, fault: 'master killed', load: CONFIRMED }, 7, (...note) =>
       notes.push(note),
     );
     return { result, notes };
@@ -25,9 +25,9 @@ it('gives the same result and the same events for the same seed', () => {
 });
 
 it.each(CATALOGUE.map(({ name }) => name))(
-  '%s loses no confirmed write in strict, and the topology recovers',
+  '%s loses no confirmed write in durable, and the topology recovers',
   (fault) => {
-    const { lostConfirmed, healthy, gap } = measure({ shape: strict, fault, load: CONFIRMED }, 1);
+    const { lostConfirmed, healthy, gap } = measure({ shape: durable, fault, load: CONFIRMED }, 1);
     expect({ lostConfirmed, healthy: Number.isFinite(healthy), writes: Number.isFinite(gap) }).toEqual({
       lostConfirmed: 0,
       healthy: true,
@@ -40,15 +40,14 @@ describe('a master that is isolated together with a client', () => {
   const fault = 'node of the master isolated';
 
   it('in async loses the writes that it accepts until maxLag expires', () => {
-    for (const { lost } of seeds(byDefault, fault)) {
+    for (const { lost } of seeds(lossy, fault)) {
       expect(lost).toBeGreaterThan(50);
       expect(lost).toBeLessThan(300);
     }
   });
 
-  it('in strict loses fewer writes, because its agent pauses them', () => {
-    const [inDefault, inStrict] = [byDefault, strict].map((of) => seeds(of, fault).map(({ lost }) => lost));
-    expect(Math.max(...(inStrict as number[]))).toBeLessThan(Math.min(...(inDefault as number[])));
+  it('in durable loses no write', () => {
+    for (const { lost } of seeds(durable, fault)) expect(lost).toBe(0);
   });
 
   it('in cache loses all writes until the partition heals', () => {
@@ -56,7 +55,7 @@ describe('a master that is isolated together with a client', () => {
   });
 
   it('loses no confirmed write in any profile', () => {
-    for (const of of [strict, byDefault, cache]) {
+    for (const of of [durable, lossy, cache]) {
       for (const { lostConfirmed } of seeds(of, fault, CONFIRMED)) expect(lostConfirmed).toBe(0);
     }
   });
@@ -64,7 +63,7 @@ describe('a master that is isolated together with a client', () => {
 
 describe('the loss of a zone', () => {
   it('causes only a short outage with three zones', () => {
-    for (const { gap } of seeds(byDefault, 'zone of the master lost')) expect(gap).toBeLessThan(6000);
+    for (const { gap } of seeds(lossy, 'zone of the master lost')) expect(gap).toBeLessThan(6000);
   });
 
   it('causes a long outage with two zones, because the majority is lost', () => {

@@ -6,7 +6,7 @@ import { extract } from '../../../../tools/docs/medians.js';
 import { shape } from './support.js';
 
 const run = (fault: string, writeOutage: number) => ({
-  topology: { profile: 'strict' },
+  topology: { profile: 'durable' },
   fault,
   writeOutage,
   clientsIdle: 20,
@@ -24,19 +24,19 @@ describe('the cluster measurements', () => {
   it('are the median of all runs', () => {
     const runs = [run('agent hangs', 100), run('agent hangs', 300), run('agent hangs', 200)];
     expect(extract(runs)).toMatchObject({
-      'agent hangs': { strict: { runs: 3, gap: 200, ofTopology: 180, maxGap: 300, healthy: 1000 } },
+      'agent hangs': { durable: { runs: 3, gap: 200, ofTopology: 180, maxGap: 300, healthy: 1000 } },
     });
   });
 
   it('exclude runs with TLS, which is not simulated', () => {
     const runs = [run('agent hangs', 100), { ...run('agent hangs', 300), secured: true }];
-    expect(extract(runs)).toMatchObject({ 'agent hangs': { strict: { runs: 1, gap: 100 } } });
+    expect(extract(runs)).toMatchObject({ 'agent hangs': { durable: { runs: 1, gap: 100 } } });
   });
 
   it('are shown only for a topology like the one that was measured', () => {
-    expect(measuredOf(shape('profile: strict'), 'master killed')?.runs).toBeGreaterThan(0);
     expect(measuredOf(shape('profile: durable'), 'master killed')?.runs).toBeGreaterThan(0);
-    expect(measuredOf(shape('profile: strict\nservers: 5'), 'master killed')).toBeUndefined();
+    expect(measuredOf(shape('profile: durable'), 'master killed')?.runs).toBeGreaterThan(0);
+    expect(measuredOf(shape('profile: durable\nservers: 5'), 'master killed')).toBeUndefined();
     expect(measuredOf(shape('profile: durable\nfailover: { detectNodeLoss: false }'), 'master killed')).toBeUndefined();
     expect(measuredOf(shape('failover: { downAfter: 5s }'), 'master killed')).toBeUndefined();
   });

@@ -5,7 +5,7 @@ import { parseAction } from '../../../../simulator/scenarios/actions.js';
 import { ScenarioRun } from '../../../../simulator/scenarios/scenario-run.js';
 import { shape, UNCONFIRMED } from './support.js';
 
-const strict = shape('profile: strict');
+const durable = shape('profile: durable');
 
 function eventsOf(
   looksEvery: number,
@@ -16,7 +16,7 @@ function eventsOf(
 ): string[] {
   const lines: string[] = [];
   const listener = (at: number, note: Note) => lines.push(line(at, note));
-  const scenario = ScenarioRun.of({ shape: strict, seed: 3, load: UNCONFIRMED, acts, listener });
+  const scenario = ScenarioRun.of({ shape: durable, seed: 3, load: UNCONFIRMED, acts, listener });
   while (scenario.now < 20_000) scenario.runTo(scenario.now + looksEvery);
   return lines;
 }

@@ -94,11 +94,12 @@ describe('the stories', () => {
     return ledgerOf(new InteractiveSession({ ...story.urlState, time: 45_000 }).scenario, 9000);
   };
 
-  it('are accurate: a partition loses fewer writes in strict than in async, and a switchover loses none', () => {
-    const [strict, byDefault, switchover] = ['strict', 'async', 'switchover'].map(
+  it('are accurate: a partition loses writes only in async, and a switchover loses none', () => {
+    const [durable, lossy, switchover] = ['durable', 'async', 'switchover'].map(
       (name) => lossOf(name).losses?.acknowledged,
     );
-    expect(strict).toBeLessThan(byDefault as number);
+    expect(durable).toBe(0);
+    expect(lossy).toBeGreaterThan(0);
     expect(switchover).toBe(0);
   });
 

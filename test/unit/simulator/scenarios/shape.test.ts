@@ -5,12 +5,9 @@ import { describeShape } from '../../../../simulator/scenarios/shape.js';
 import { shape } from './support.js';
 
 describe('the simulated settings of a topology', () => {
-  it.each(['strict', 'durable', 'async', 'cache'] as const)(
-    'match the profile %s as it was tested on the cluster',
-    (profile) => {
-      expect(shape(`profile: ${profile}`)).toMatchObject({ profile, ...MEASURED_TOPOLOGIES[profile] });
-    },
-  );
+  it.each(['durable', 'async', 'cache'] as const)('match the profile %s as it was tested on the cluster', (profile) => {
+    expect(shape(`profile: ${profile}`)).toMatchObject({ profile, ...MEASURED_TOPOLOGIES[profile] });
+  });
 
   it('follow the file if it overrides the profile', () => {
     const text = [
@@ -33,8 +30,8 @@ describe('the simulated settings of a topology', () => {
   });
 
   it('can be described in one line', () => {
-    expect(describeShape(shape('profile: strict'))).toBe(
-      'strict, 3 servers, each with a Sentinel, 3 nodes in 3 zones, downAfter 3 s, writes need 1 of the replicas to lag by at most 2 s, fsync always',
+    expect(describeShape(shape('profile: durable'))).toBe(
+      'durable, 3 servers, each with a Sentinel, 3 nodes in 3 zones, downAfter 3 s, writes need 1 of the replicas to lag by at most 2 s, fsync always',
     );
   });
 });

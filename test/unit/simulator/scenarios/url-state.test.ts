@@ -35,7 +35,7 @@ describe('the URL fragment of the simulator', () => {
 
   it.each([
     ['seed=x', "'seed' must be a whole number from 0 to 999999999, got 'x'"],
-    ['profile=fast', "'profile' must be one of strict, durable, async, cache, got 'fast'"],
+    ['profile=fast', "'profile' must be one of durable, async, cache, got 'fast'"],
     ['load=0', "'load' must be a whole number from 1 to 2000, got '0'"],
     ['faults=explode@9000', /^there is no fault 'explode'\. Use one of: master-killed/],
     ['faults=master-killed', "'faults' must be a comma-separated list of FAULT@MS, got 'master-killed'"],

@@ -1,10 +1,4 @@
-import type {
-  Contact,
-  MemberAddress,
-  ObservedSentinel,
-  ObservedServer,
-  ObservedState,
-} from '../../state/observed-state.js';
+import type { Contact, MemberAddress, ObservedSentinel, ObservedServer } from '../../state/observed-state.js';
 
 /**
  * The outcome of a request to a server or Sentinel. The values that are not listed here have the same meaning as in
@@ -75,16 +69,8 @@ export function initialSentinelState(): MutableSentinelState {
   };
 }
 
-export type ConfirmationResult = NonNullable<ObservedState['confirmed']>;
-
-/**
- * The purpose of a connection to a server.
- * - `watch` polls the local server.
- * - `peer` polls another server.
- * - `confirm` checks with WAIT that replicas confirm writes. This check has its own connection, because a pause of
- *   writes blocks it.
- */
-export type ConnectionPurpose = 'watch' | 'confirm' | 'peer';
+/** The purpose of a connection: `watch` polls the local server, and `peer` polls another server. */
+export type ConnectionPurpose = 'watch' | 'peer';
 
 /**
  * Creates the agent's connections and queries to servers and Sentinels. They are real in a pod, and virtual in the
@@ -95,11 +81,6 @@ export interface Transport<Query> {
   toSentinel(address: MemberAddress, events: PeerConnectionEvents): PeerConnection<Query>;
   /** Returns the queries for a server, which store their replies in `seen`. */
   serverQueries(address: MemberAddress, seen: MutableServerState): { readonly info: Query };
-  /**
-   * Returns the query (`PUBLISH`, then `WAIT`) that counts how many replicas acknowledge a write.
-   * @param confirmed receives each result. It returns true if the result changes nothing for the agent's decisions.
-   */
-  confirmQuery(confirmed: (round: ConfirmationResult) => boolean): Query;
   /**
    * Returns the queries for a Sentinel, which store their replies in `seen`. Only the local Sentinel has the `cpu`
    * query.

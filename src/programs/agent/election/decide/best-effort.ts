@@ -98,7 +98,7 @@ function whyNotBest(observed: ObservedState, { promises, since, best, missing }:
     plan.servers.length,
   );
   // A read-only topology has no Sentinels, so only a majority of promises makes the choice unique.
-  if (!hasMajority && (plan.strict || !isWritable(observed))) return waitFor(missing);
+  if (!hasMajority && (plan.isDurable || !isWritable(observed))) return waitFor(missing);
   if (!isWritable(observed)) return undefined;
   if (wasInSync(best) || promises.every(({ position }) => position.maxEpoch === 0)) return undefined;
   const unreadable = waitForSalvage(promises, best, missing);

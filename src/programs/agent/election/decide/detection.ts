@@ -189,7 +189,7 @@ function checkSentinels(observed: ObservedState, term: Term): Step<Trigger | und
  */
 function mayBeReplaced(observed: ObservedState, term: Term): boolean {
   const { plan, now, sentinels } = observed;
-  if (plan.strict) return false;
+  if (plan.isDurable) return false;
   if (peerReports(observed).some((peer) => peer.term.epoch > term.epoch && peer.term.master !== plan.ordinal))
     return true;
   const since = now - REPLY_MAX_AGE_MS;

@@ -27,7 +27,7 @@ export function whyNoFailover(observed: ObservedState, lag: LagMemory): Omit<Con
     return { reason: 'TooFewSentinels', message: "Too few Sentinels outside the master's pod reply." };
   }
   const needed = majority(plan.servers.length);
-  if (!plan.strict || largestElectorate(observed) >= needed) return undefined;
+  if (!plan.isDurable || largestElectorate(observed) >= needed) return undefined;
   const message = `An election needs the agents of ${needed} replicas with working disks, connected to each other on port ${PEER_PORT}.`;
   return { reason: 'TooFewAgents', message };
 }

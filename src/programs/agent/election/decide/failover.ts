@@ -147,7 +147,7 @@ function withoutMaster(
     return trigger ? { ...start(trigger), why } : wait(why);
   }
   // Rule 7: a peer that loses its volume must be able to learn of the ballot from its coordinator, even after a restart.
-  if (plan.strict && !hasPromised(member)) return wait('writing the promise to the volume');
+  if (plan.isDurable && !hasPromised(member)) return wait('writing the promise to the volume');
 
   const reports = [own, ...peerReports(observed)];
   const election = memory.election?.epoch === ballot.epoch && !choice ? memory.election : undefined;
@@ -179,7 +179,7 @@ function withoutMaster(
 /** Whether the votes for this election are still valid, and its epoch is high enough. */
 function mayChoose(observed: ObservedState, own: AgentReport, { votedAt, isRaised }: Election): boolean {
   const { plan, realNow } = observed;
-  const hasExpired = !plan.strict && realNow - (votedAt ?? realNow) >= VOTES_VALID_MS;
+  const hasExpired = !plan.isDurable && realNow - (votedAt ?? realNow) >= VOTES_VALID_MS;
   return !hasExpired && (isRaised || !mayMissEpochs(observed, own));
 }
 
@@ -385,7 +385,7 @@ function whyNotYet(
   if (isPromotionRequested(observed)) return undefined;
   const reachable = [own, ...peers].map(({ ordinal }) => ordinal);
   const missing = [...plan.servers.keys()].filter((ordinal) => !reachable.includes(ordinal));
-  const needsMajority = plan.strict || !isWritable(observed) || reason === 'sentinels-report-wrong-master';
+  const needsMajority = plan.isDurable || !isWritable(observed) || reason === 'sentinels-report-wrong-master';
   if (needsMajority && !isMajority(reachable, plan.servers.length)) {
     return `an election needs a majority of the agents. Waiting for ${nameServers(missing)}`;
   }

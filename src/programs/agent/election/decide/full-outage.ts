@@ -30,7 +30,7 @@ interface Outage {
  * | Not `cache`: at least half of the volumes with data are from another topology than the best one | Wait for an operator |
  * | All servers have promised, or 2 min have passed | Continue |
  * | Not `durable`: the last master is missing | Wait, because only that server has the unconfirmed writes |
- * | `strict` and `durable` | Continue, because the choice needs a proof |
+ * | `durable` | Continue, because the choice needs a proof |
  * | Not `cache`: no majority of the servers reports a volume of this data set. If a volume is new, only promises count | Wait, because a missing server may have been elected |
  * | The best server is not the last master, or its file has lost writes | Wait, because a missing server may have more writes |
  */
@@ -51,7 +51,7 @@ export function whyWaitAfterOutage(observed: ObservedState, outage: Outage, need
   const wait = (reason: string) => withTimeout(observed, reason);
   const hasData = best.position.epoch > 0;
   const last = witnesses.reduce((latest, { term }) => (term.epoch > latest.epoch ? term : latest), best.term);
-  if (hasData && missing.includes(last.master ?? -1) && !(plan.holdsReplies && last.isWritable))
+  if (hasData && missing.includes(last.master ?? -1) && !(plan.isDurable && last.isWritable))
     return wait(`the last master, server ${last.master}, is not back`);
   if (needsProof) return undefined;
   const mayBeNewer = `${nameServers(missing)} may have newer data`;

@@ -79,7 +79,7 @@ export function memberOf(observed: ObservedState, memory: Pick<MemberMemory, 'ba
   const own = memory.ballot.epoch > record.promised.epoch ? memory.ballot : record.promised;
   // If the Sentinels may promote, a ballot without a coordinator stands for their failover. Sealing the server for such
   // a ballot would depose the new master, so each agent adopts that failover directly from the Sentinels.
-  const opened = plan.strict ? peers : peers.filter(({ ballot }) => ballot.coordinator !== NO_COORDINATOR);
+  const opened = plan.isDurable ? peers : peers.filter(({ ballot }) => ballot.coordinator !== NO_COORDINATOR);
   const ballot = highestBallot(own, opened);
   const hasChoice = (one: Pick<MemberMemory, 'ballot' | 'choice'>) => one.choice && isSameBallot(one.ballot, ballot);
   const choice = hasChoice(memory) ? memory.choice : peers.find(hasChoice)?.choice;
@@ -286,7 +286,7 @@ function nextRecord(
   const sealed = { run: server.run, info, position };
   // The position is that of a file which the server has not loaded. If the server is chosen, hang.ts restarts it.
   if (hasDiscardedData(observed)) return joinTerm(member, sealed);
-  return beginTerm(member, sealed, plan.strict && plan.syncsWrites) ?? joinTerm(member, sealed);
+  return beginTerm(member, sealed, plan.isDurable) ?? joinTerm(member, sealed);
 }
 
 function saveRecord(observed: ObservedState, before: EpochRecord, record: EpochRecord): Step<undefined> {
@@ -336,8 +336,7 @@ function conditionOf(observed: ObservedState): ServerCondition {
 }
 
 function canServe(observed: ObservedState, { isStopping, health }: MemberInput): boolean {
-  const { strict, syncsWrites } = observed.plan;
-  const awaitsDisk = strict && syncsWrites && runningInfo(observed)?.isOnDisk === false;
+  const awaitsDisk = observed.plan.isDurable && runningInfo(observed)?.isOnDisk === false;
   return !isStopping && !awaitsDisk && !health?.disk?.hasFailed && !observed.isGatewayDown;
 }
 

@@ -39,7 +39,7 @@ export function epochOnVolume({ data, server }: ObservedState): number {
  * | The server is running | Wait until it has been restarted |
  * | The volume has the data of another topology | Record that it has no usable data |
  * | An operator ran `recover --admit` | Write a record from the reports that have arrived |
- * | `strict` and `durable`: another agent has not reported | Wait |
+ * | `durable`: another agent has not reported | Wait |
  * | Other profiles: no majority of the Sentinels replies | Wait |
  * | `async`: another agent has not reported, and all reporting volumes are empty | Wait |
  * | Other profiles: another agent has not reported, and none reports a master | Wait up to 2 s |
@@ -62,7 +62,7 @@ export function decideRecovery(observed: ObservedState, nextNumber: () => number
   const peers = [...observed.agents.values()].map(({ report }) => report);
   const missing = missingForRecovery(plan.ordinal, plan.servers.length, peers);
   let epoch = isForeign ? 0 : epochOnVolume(observed);
-  const needsAll = plan.strict && plan.syncsWrites;
+  const needsAll = plan.isDurable;
   if (!needsAll && isWritable(observed)) {
     const reported = reportedMaster(observed, now - REPLY_MAX_AGE_MS);
     if (reported.answered < majority(plan.sentinels.length)) {
@@ -104,7 +104,7 @@ export function adoptSentinelFailover(observed: ObservedState, member: Member): 
   const isUnsaved =
     ballot.coordinator === NO_COORDINATOR && record.term.master === plan.ordinal && record.term.epoch < ballot.epoch;
   const isNewer = (epoch = -1) => epoch > ballot.epoch || ((hasNoTerm || isUnsaved) && epoch === ballot.epoch);
-  if (plan.strict || !isWritable(observed)) return NOTHING_TO_ADOPT;
+  if (plan.isDurable || !isWritable(observed)) return NOTHING_TO_ADOPT;
   // The volume is read when the server's container starts. Until then, its data is unknown.
   if (server.state === 'absent') return idle(undefined, 'the volume has not been read');
   const reported = reportedMaster(observed, since);
@@ -152,7 +152,8 @@ export function adoptSentinelFailover(observed: ObservedState, member: Member): 
 export function withUnrecordedTerm(observed: ObservedState, record: EpochRecord): EpochRecord {
   const { term } = record;
   const epoch = storedData(observed)?.file?.epoch ?? 0;
-  const isUnrecorded = !observed.plan.strict && term.isWritable && epoch > term.epoch && epoch < epochLimitOf(observed);
+  const isUnrecorded =
+    !observed.plan.isDurable && term.isWritable && epoch > term.epoch && epoch < epochLimitOf(observed);
   return isUnrecorded ? { ...record, term: { epoch, isWritable: true, startOffset: 0 } } : record;
 }
 

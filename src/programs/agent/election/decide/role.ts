@@ -85,7 +85,7 @@ function whyNotYet(observed: ObservedState, role: Role, pausedAt: number | undef
 
 function withResult({ now, realNow, plan, server, results }: ObservedState, memory: RoleMemory): RoleMemory {
   const stalledMs = realNow - now;
-  const hasStalled = !plan.strict && stalledMs - (memory.stalledMs ?? 0) > STALL_MS;
+  const hasStalled = !plan.isDurable && stalledMs - (memory.stalledMs ?? 0) > STALL_MS;
   if (memory.since === undefined || memory.run !== server.run) return { run: server.run, stalledMs, since: now };
   if (hasStalled && memory.pending === undefined) return { ...memory, stalledMs, since: now };
   const result = memory.pending === undefined ? undefined : results.get(memory.pending);
@@ -95,8 +95,8 @@ function withResult({ now, realNow, plan, server, results }: ObservedState, memo
 }
 
 function mayBeSentinelsChange(observed: ObservedState, info: ServerInfo, role: Role): boolean {
-  const { strict, me } = observed.plan;
-  return !strict && isWritable(observed) && !isDetached(info, me) && !showsRole(observed, info, role);
+  const { isDurable, me } = observed.plan;
+  return !isDurable && isWritable(observed) && !isDetached(info, me) && !showsRole(observed, info, role);
 }
 
 function haveSentinelsNothingNewer(observed: ObservedState, epoch: number, changedAt: number): boolean {

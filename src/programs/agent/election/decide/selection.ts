@@ -29,7 +29,7 @@ import {
 const PROMISE_WAIT_MS = 2000;
 
 /**
- * Chooses the master among the servers that have promised. `strict` and `durable` choose a server only if it provably
+ * Chooses the master among the servers that have promised. `durable` chooses a server only if it provably
  * has every confirmed write. A server that the election is meant to replace ranks last, and is not waited for.
  * The first matching row applies.
  *
@@ -40,7 +40,7 @@ const PROMISE_WAIT_MS = 2000;
  * | A running server has not promised yet, although its agent is reachable | Wait up to 2 s |
  * | All servers have restarted, and the [rule for a full outage](#after-a-full-outage) requires a wait | Wait |
  * | A server provably has every confirmed write | Choose the most up-to-date such server |
- * | `strict` and `durable` | Wait |
+ * | `durable` | Wait |
  * | Not `cache`: a volume has recorded a master whose writes no candidate has | Wait up to 2 min for the servers that may have them |
  * | A server that has not promised is master, or may have newer data | Wait |
  * | A server that has not promised does not reply | Wait for 3 s, and then while the Sentinels report it as a working master |
@@ -84,7 +84,7 @@ function awaitsLastWrites(observed: ObservedState, { own, since }: SelectionInpu
   return observed.now - since < observed.plan.whenAbandonedAfter * (canPromise ? 2 : 1);
 }
 
-/** The safety check of `strict` and `durable` (rule 3). It depends on no timer, and not on the order of the ranking. */
+/** The safety check of `durable` (rule 3). It depends on no timer, and not on the order of the ranking. */
 function selectWithProof({ ranked, promises, best, missing }: Tally): Selection {
   const proven = ranked.find((candidate) => isElectable(candidate, promises));
   return proven ? { choice: choiceOf(proven), isCertain: true } : waitForProof(promises, best, missing);
@@ -155,10 +155,8 @@ function awaitsPromises({ now, incarnation }: ObservedState, best: Promised, sin
 }
 
 /** Whether the successor of a master must provably have every confirmed write. A restore gives up those writes anyway. */
-function requiresProof({ plan, incarnation }: ObservedState, { missing, lastTerm }: Tally): boolean {
-  if (!plan.strict || !lastTerm.isWritable || isRestoring(incarnation?.record)) return false;
-  // Without synchronous fsync, a restart loses the proof. Once all servers have promised, waiting gains nothing.
-  return plan.syncsWrites || missing.length > 0;
+function requiresProof({ plan, incarnation }: ObservedState, { lastTerm }: Tally): boolean {
+  return plan.isDurable && lastTerm.isWritable && !isRestoring(incarnation?.record);
 }
 
 /** Returns the master of `term` if the election is about its failure, and its agent has been silent since the time `since`. */

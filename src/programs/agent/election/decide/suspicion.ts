@@ -133,7 +133,7 @@ function isExplained(observed: ObservedState, replica: ServerInfo | undefined, m
  */
 function holdsUpWriters(observed: ObservedState, own: AgentReport, master: number, wait: Wait | undefined): boolean {
   const { plan, now } = observed;
-  if (!(plan.flowControl || plan.holdsReplies) || !runningInfo(observed)?.linkUp) return false;
+  if (!plan.isDurable || !runningInfo(observed)?.linkUp) return false;
   const report = recentReport(observed, master);
   const seen = observed.servers.get(addressOf(observed, master) ?? '');
   // The lag on a slow link rises and falls, so a measurement lasts until the replica has the writes that it lacked.
@@ -152,7 +152,7 @@ function isExcused(observed: ObservedState, own: AgentReport, master: number): b
   if (!isMajority(reachable, observed.plan.servers.length)) return true;
   // Each excuse ends: a pod stops within its grace period, a script is busy for 13 s, and a silent server is killed after 60 s.
   const { server: condition, isStopping } = recentReport(observed, master) ?? {};
-  if (isStopping && condition === 'running' && !observed.plan.holdsReplies) return true;
+  if (isStopping && condition === 'running' && !observed.plan.isDurable) return true;
   return condition === 'busy' || (condition === 'unresponsive' && isStallShared(observed, own));
 }
 
@@ -180,7 +180,7 @@ function hasProgressed(observed: ObservedState, wait: Wait, received: number): b
 
 /** Except in `durable`, a failover discards the writes that are still arriving, so they get more time. */
 function timeoutMs({ plan }: ObservedState, { fromOffset }: Wait, received: number): number {
-  return plan.holdsReplies || received <= fromOffset ? plan.downAfter : 2 * plan.downAfter;
+  return plan.isDurable || received <= fromOffset ? plan.downAfter : 2 * plan.downAfter;
 }
 
 /** Whether this agent, and with it a majority of the servers' agents, suspects the master of its term. */

@@ -79,7 +79,6 @@ export interface SwitchoverMemory {
 
 export interface SwitchoverInput {
   readonly own?: AgentReport;
-  readonly isFenced: boolean;
   readonly lag: LagMemory;
   /** Whether the Sentinels have voted for this switchover's election. */
   readonly hasVotes: boolean;
@@ -97,8 +96,8 @@ type SwitchoverStep = Step<SwitchoverMemory>;
  * Moves a working master without losing a write. A switchover is an ordinary election that starts only once a replica has
  * every write, and that prefers this replica.
  *
- * The causes are a stopping pod, `cdkrs switchover` and a slow disk. `strict` and `durable` add SENTINEL FAILOVER and a master that the
- * Sentinels cannot reach. `durable` also adds a master whose gateway is down. A switchover ends at once if all replicas are stopping.
+ * The causes are a stopping pod, `cdkrs switchover` and a slow disk. `durable` adds SENTINEL FAILOVER, a master that the
+ * Sentinels cannot reach, and a master whose gateway is down. A switchover ends at once if all replicas are stopping.
  *
  * | Phase | Action | If that fails |
  * |---|---|---|
@@ -129,7 +128,7 @@ export function decideSwitchover(
     );
   };
   if (request && request.id !== current?.request?.id && !results?.some(({ id }) => id === request.id)) {
-    const reason = whyRefused(observed, memory, request, isMaster, input.isFenced);
+    const reason = whyRefused(observed, memory, request, isMaster);
     return reason === undefined
       ? begin('requested', request)
       : report(memory, { id: request.id, outcome: 'refused', reason });
@@ -138,9 +137,9 @@ export function decideSwitchover(
   if (stopRequestedAt !== undefined && !memory.stopping) {
     return isMaster ? begin('pod-stopping') : stopReplica(observed, memory, input, now - stopRequestedAt);
   }
-  if (!isMaster || input.isFenced || memory.stopping) return idle(memory, 'no switchover');
+  if (!isMaster || memory.stopping) return idle(memory, 'no switchover');
   if (input.fasterReplicas) return begin('slow-disk');
-  if (!observed.plan.strict) return idle(memory, 'no switchover');
+  if (!observed.plan.isDurable) return idle(memory, 'no switchover');
   const isDown = own.server === 'running' && isConsideredDown(observed, own.term.epoch);
   const downSince = isDown ? (memory.downSince ?? now) : undefined;
   const cause = unrequestedCause(observed, own, downSince);
@@ -211,11 +210,9 @@ function whyRefused(
   memory: SwitchoverMemory,
   { to, madeAt }: ReceivedSwitchover,
   isMaster: boolean,
-  isFenced: boolean,
 ): string | undefined {
   if (stopRequestedAt !== undefined) return 'the pod is stopping, which already triggers a switchover';
   if (memory.current) return 'another switchover is in progress';
-  if (isFenced) return 'writes are paused on this server';
   if (realNow - madeAt > SWITCHOVER_EXPIRY_MS) return 'the request has expired';
   if (to !== undefined && plan.servers[to] === undefined) return `there is no server ${to}`;
   if (to === plan.ordinal) return `server ${to} cannot switch over to itself`;

@@ -10,7 +10,7 @@ const CALM_INTERVAL_MS = 10_000;
 const ALERT_INTERVAL_MS = 1000;
 /** A server that takes this long to reply may be waiting for its disk. */
 const LATE_REPLY_MS = 250;
-/** The master and then its peers each need this long to notice a stall, which must fit into `strict`'s `maxLag` of 2 s. */
+/** The master and then its peers each need this long to notice a stall, which must fit into `downAfter`. */
 const STALL_MS = 500;
 /** The number of test writes whose median is the disk's latency. */
 const SAMPLES = 5;
@@ -97,9 +97,9 @@ export function isDiskCalm(observed: ObservedState, memory: DiskMemory): boolean
 }
 
 function isAlert(observed: ObservedState, { samples, health }: DiskMemory): boolean {
-  const { now, confirmPendingSince = now, agents } = observed;
+  const { now, agents } = observed;
   if (samples.length === 0) return true;
-  const pendingSince = Math.min(localServer(observed)?.pendingSince ?? now, confirmPendingSince);
+  const pendingSince = localServer(observed)?.pendingSince ?? now;
   if (now - pendingSince >= LATE_REPLY_MS || health?.hasFailed || health?.isFull) return true;
   // A link that has only just gone down may belong to an election, whose writes must not wait behind a test write.
   if ((runningInfo(observed)?.linkDownMs ?? 0) > ALERT_INTERVAL_MS) return true;

@@ -3,35 +3,19 @@ import { event } from '../../state/events.js';
 import type { AgentReport, ObservedState } from '../../state/observed-state.js';
 import { idle, PROCESS_ORDER_RETRY_MS, type Step } from '../../state/orders.js';
 import { hasDiscardedData } from '../../state/position.js';
-import { activeOverride, recentReports } from '../../state/reports.js';
-import { BUSY_LOOP_CPU_PERCENT, isBusyWithScript, localServer, majority, runningInfo } from '../../state/views.js';
-import { isStallShared } from './disk-health.js';
+import { activeOverride } from '../../state/reports.js';
+import { BUSY_LOOP_CPU_PERCENT, isBusyWithScript, localServer, runningInfo } from '../../state/views.js';
 
 /** A server or Sentinel that does not reply for this long is killed. This takes the place of a liveness probe. */
 export const HANG_TIMEOUT_MS = 60_000;
-/**
- * An unanswered WAIT counts as a sign of a hung server only if an INFO has also been unanswered for this long. WAIT by
- * itself proves nothing, because it also blocks while writes are paused.
- */
-const INFO_PENDING_MS = 500;
 /** A script is killed after this time. The limit is below `repl-timeout` (20 s), after which replication would break. */
 const SCRIPT_KILL_AFTER_MS = 10_000;
-/**
- * After a stall of its own process, the agent waits this long before it kills a server that seems to hang. The server's
- * reply may have arrived during the stall and still be unread. If the whole node was frozen, the server also needs time
- * to reply.
- */
-const MIN_RUN_WITHOUT_STALL_MS = 50;
-/** Stalls of the agent that are shorter than this are ignored as measurement noise. */
-const STALL_THRESHOLD_MS = 20;
+/** How often the decisions run while the local server's reply is pending. */
+const PENDING_CHECK_MS = 50;
 
 export interface HangMemory {
   readonly killedAt?: number;
   readonly scriptKilledAt?: number;
-  /**
-   * The start of the agent's current period without a stall, and its total stall time (`realNow - now`) at that moment.
-   */
-  readonly runs?: { readonly since: number; readonly stalledMs: number };
 }
 
 /** The facts that `decideHang` needs from the other decisions. */
@@ -50,10 +34,6 @@ export interface HangInput {
 /**
  * Kills the local server if it has stopped replying or cannot recover by itself. No other decision does.
  *
- * The Sentinels replace a hung master after down-after. If the hung master
- * then resumed, it would acknowledge the writes queued in its sockets before it was demoted, which is a split brain. A
- * killed server cannot resume, and is replaced at once.
- *
  * The agent measures how long a request on an established connection has had no reply, excluding the agent's own
  * stalls. Any reply ends the wait, even if a slow disk or a busy node has delayed it.
  *
@@ -67,13 +47,9 @@ export interface HangInput {
  * | A client has made the replica writable, and its master is up | Kill the server, so that a full sync replaces its data |
  * | The master's agent has ordered the repair of this replica | The same |
  * | A script or function has run for 10 s | Kill the script, which the server refuses if the script has written |
- * | `strict` and `durable`: a master has run a script for 13 s | Kill the server. Nothing from the script has been replicated |
- * | `strict`: a master has run a script for `maxLag`, and most other agents are unreachable | Kill the server |
- * | `strict`: an election has begun, and a restarted agent has had no reply from the master for half of `maxLag` | Kill the server |
+ * | `durable`: a master has run a script for 13 s | Kill the server. Nothing from the script has been replicated |
  * | The server is not running, refuses connections, or replies | None |
- * | `strict`: a master has not replied for `maxLag`, which is at least 1 s less than down-after | Kill the server, unless most disks are stalled too |
  * | Any server has not replied for 60 s, or a stopping server for the grace period if that is longer | Kill the server |
- * | The limit is reached, but the agent itself has just stalled | Wait another 50 ms |
  *
  * If the whole pod hangs, the agent hangs too and cannot kill the server.
  */
@@ -96,26 +72,11 @@ export function decideHang(
   ) {
     return { ...idle({ ...memory, scriptKilledAt: now }, 'killing the script'), orders: [{ do: 'kill-script' }] };
   }
-  // A pause of writes blocks the PUBLISH that precedes WAIT, but never INFO. So a later INFO reply proves that the
-  // server is alive.
-  const { confirmPendingSince } = observed;
-  const { answeredAt = Number.NEGATIVE_INFINITY } = seen;
-  const unanswered = confirmPendingSince !== undefined && confirmPendingSince > answeredAt;
-  const confirmSilence = unanswered ? now - confirmPendingSince : 0;
-  if (seen.pendingSince === undefined) {
-    return idle(memory, 'the server replies', confirmSilence >= 150 ? { own: 100 } : {});
-  }
-  const infoSilence = now - seen.pendingSince;
-  const silence = infoSilence >= INFO_PENDING_MS ? Math.max(infoSilence, confirmSilence) : infoSilence;
-  const timeout = Math.max(HANG_TIMEOUT_MS, input.isStopping ? plan.grace : 0);
-  const isUrgent = plan.strict && !plan.holdsReplies && seenAsMaster && !isStallShared(observed, input.own);
-  const limit = isUrgent ? plan.maxLag : timeout;
-  const waiting = { orders: [], needs: {}, why: "waiting for the server's reply", again: MIN_RUN_WITHOUT_STALL_MS };
-  if (silence < limit - 2 * MIN_RUN_WITHOUT_STALL_MS) return { ...waiting, memory };
-  const runs = runningSince(observed, memory);
-  const watching: HangMemory = { ...memory, runs };
-  if (silence < limit || now - runs.since < MIN_RUN_WITHOUT_STALL_MS) return { ...waiting, memory: watching };
-  return kill(observed, watching, { silentMs: Math.round(silence), limitMs: limit, reason: 'unresponsive' });
+  if (seen.pendingSince === undefined) return idle(memory, 'the server replies');
+  const silentMs = now - seen.pendingSince;
+  const limitMs = Math.max(HANG_TIMEOUT_MS, input.isStopping ? plan.grace : 0);
+  if (silentMs < limitMs) return { ...idle(memory, "waiting for the server's reply"), again: PENDING_CHECK_MS };
+  return kill(observed, memory, { silentMs: Math.round(silentMs), limitMs, reason: 'unresponsive' });
 }
 
 /** Returns the reason to kill a server before its reply has timed out, if there is one. */
@@ -124,7 +85,7 @@ function whyUseless(
   seenAsMaster: boolean,
   { own, isUnloaded, hasLostFile, needsRepair }: HangInput,
 ): string | undefined {
-  const { plan, now, server, busySince, divergedRun } = observed;
+  const { plan, server, busySince, divergedRun } = observed;
   if (own?.server === 'recovering') return 'record-lost';
   if (activeOverride(observed)?.isStaged) return 'recovering-from-a-copy';
   if (hasLostFile) return 'file-overwritten';
@@ -132,19 +93,8 @@ function whyUseless(
   if (hasDiscardedData(observed) && runningInfo(observed)?.master === plan.me) return 'full-sync-failed';
   if (divergedRun && divergedRun === server.run && runningInfo(observed)?.linkUp) return 'replica-was-writable';
   if (needsRepair) return 'commands-skipped';
-  if (seenAsMaster && cannotBeSealed(observed, own)) return 'replaced-while-unresponsive';
-  if (busySince === undefined || !plan.strict || !seenAsMaster) return undefined;
-  if (!isBusyWithScript(observed)) return 'script-timeout';
-  // A script delays CLIENT PAUSE, so a busy master cannot be fenced.
-  const isIsolated = recentReports(observed).length + 1 < majority(plan.servers.length);
-  return isIsolated && !plan.holdsReplies && now - busySince >= plan.maxLag ? 'long-script-while-isolated' : undefined;
-}
-
-/** Whether an election is replacing a `strict` master whose restarted agent cannot connect to it to pause its writes. */
-function cannotBeSealed(observed: ObservedState, own: AgentReport | undefined): boolean {
-  const { plan, now, server } = observed;
-  if (!plan.strict || plan.holdsReplies || !own || own.ballot.epoch <= own.term.epoch) return false;
-  return localServer(observed)?.answeredAt === undefined && now - server.since >= plan.maxLag / 2;
+  const isMasterBusy = plan.isDurable && seenAsMaster && busySince !== undefined;
+  return isMasterBusy && !isBusyWithScript(observed) ? 'script-timeout' : undefined;
 }
 
 function kill({ now }: ObservedState, memory: HangMemory, fields: EventFields): Step<HangMemory> {
@@ -156,13 +106,6 @@ function kill({ now }: ObservedState, memory: HangMemory, fields: EventFields): 
     orders: [{ do: 'end-server' }],
     log: [event('server-killed', fields)],
   };
-}
-
-function runningSince({ now, realNow }: ObservedState, { runs }: HangMemory): NonNullable<HangMemory['runs']> {
-  const stalledMs = realNow - now;
-  // `runs` may date from an earlier time when the server did not reply. It still applies only if the agent has not
-  // stalled since.
-  return runs !== undefined && stalledMs - runs.stalledMs < STALL_THRESHOLD_MS ? runs : { since: now, stalledMs };
 }
 
 /** The longest interval between CPU samples. */

@@ -4,6 +4,7 @@ import { logFailoverReadiness } from '../../election/decide/failover-readiness.j
 import { decideForcedPromotion } from '../../election/decide/forced-promotion.js';
 import { decideMember, type MemberInput, memberOf } from '../../election/decide/member.js';
 import { decideNodeLoss, isNodeLost } from '../../election/decide/node-loss.js';
+import { decidePause, type PauseReason, withPauseResult } from '../../election/decide/pause.js';
 import { decideSlowMaster } from '../../election/decide/slow-master.js';
 import { decideSuspicion } from '../../election/decide/suspicion.js';
 import { decideSwitchover, pausesWrites, triggerOf } from '../../election/decide/switchover.js';
@@ -14,15 +15,12 @@ import {
   decideStart,
   hasOverwrittenFile,
 } from '../../engine/decide/start.js';
-import { decideFence } from '../../fencing/decide/fence.js';
-import { decidePause, type PauseReason, withPauseResult } from '../../fencing/decide/pause.js';
 import { decideClockStep, isSentinelBlind } from '../../health/decide/clock-step.js';
 import { decideDiskProbe } from '../../health/decide/disk-health.js';
 import { decideBusyLoop, decideHang } from '../../health/decide/hang.js';
 import { decideIncarnationId } from '../../receiving/decide/incarnation-id.js';
 import { decideReceiving, isPhaseUndecided, withPromotedSentinel } from '../../receiving/decide/receiving.js';
 import { holdStart } from '../../receiving/decide/writer.js';
-import { decideFlowControl } from '../../replication/decide/flow-control.js';
 import { measureLag } from '../../replication/decide/lag.js';
 import { decideMaintenance } from '../../replication/decide/maintenance.js';
 import { decideRejections, isRepairOrdered, rejectionHints } from '../../replication/decide/rejected-commands.js';
@@ -38,7 +36,6 @@ import type { ObservedState, RestartReason } from '../../state/observed-state.js
 import { idle } from '../../state/orders.js';
 import { isWritable } from '../../state/reports.js';
 import { Round, type RoundOutcome } from '../../state/round.js';
-import { runningInfo } from '../../state/views.js';
 import type { Memory } from './memory.js';
 
 /** The combined result of one run of the agent's decision functions. */
@@ -75,11 +72,7 @@ export function decide(observed: ObservedState, before: Memory): Decision {
 }
 
 function superviseReplication(observed: ObservedState, memory: NextMemory, round: Round): void {
-  const { throttled: wasThrottled = false } = memory.saved;
-  memory.lag = round.add('lag', measureLag(observed, memory.lag, wasThrottled));
-  memory.throttle = round.add('flow-control', decideFlowControl(observed, memory.throttle, memory.lag));
-  const throttled = memory.throttle !== undefined;
-  if (throttled !== wasThrottled && runningInfo(observed)) memory.saved = { ...memory.saved, throttled };
+  memory.lag = round.add('lag', measureLag(observed, memory.lag));
   const rejections = decideRejections(observed, memory.rejections, memory.member.report, memory.lag);
   memory.rejections = round.add('rejected-commands', rejections);
   const hasSkipped = memory.rejections.rejectedAt !== undefined || undefined;
@@ -116,7 +109,6 @@ function runProtocol(observed: ObservedState, memory: NextMemory, round: Round):
   const hasVotes = memory.failover.attempt?.votes?.outcome === 'won';
   const progress = {
     own,
-    isFenced: memory.saved.fenced,
     hasVotes,
     cannotSync: memory.syncBackoff.delayMs !== undefined,
     fasterReplicas: memory.slowMaster.successors,
@@ -171,13 +163,12 @@ function runProtocol(observed: ObservedState, memory: NextMemory, round: Round):
 
 function superviseServer(observed: ObservedState, memory: NextMemory, round: Round): void {
   const { nextNumber } = round;
-  const { report, isDeposed } = memory.member;
+  const { report } = memory.member;
   if (round.hasOrdered('start-server')) {
     const { substitute } = memory.start;
     memory.saved = {
       ...memory.saved,
       seenAsMaster: false,
-      fenced: false,
       skipsRejectedIn: undefined,
       restart: substitute && { substitute },
     };
@@ -187,9 +178,6 @@ function superviseServer(observed: ObservedState, memory: NextMemory, round: Rou
     const skipsRejectedIn = role.kind === 'follower' && role.skipsRejected ? role.epoch : undefined;
     if (skipsRejectedIn !== memory.saved.skipsRejectedIn) memory.saved = { ...memory.saved, skipsRejectedIn };
   }
-  const isMoving = isDeposed === true || pausesWrites(memory.switchover);
-  const fencing = { fence: memory.fence, saved: memory.saved };
-  Object.assign(memory, round.add('fence', decideFence(observed, fencing, !isMoving)));
   memory.pause = round.add('pause', decidePause(observed, memory.pause, pauseReason(memory), nextNumber));
   const paused = memory.pause.mayBePaused;
   if (paused !== memory.saved.paused) memory.saved = { ...memory.saved, paused };
@@ -212,11 +200,9 @@ function superviseServer(observed: ObservedState, memory: NextMemory, round: Rou
   memory.incarnationId = round.add('incarnation-id', decideIncarnationId(observed, memory.incarnationId));
 }
 
-function pauseReason({ switchover, member, saved, throttle }: Memory): PauseReason | undefined {
+function pauseReason({ switchover, member }: Memory): PauseReason | undefined {
   if (pausesWrites(switchover)) return 'switchover';
-  if (member.isDeposed) return 'deposed';
-  if (saved.fenced) return 'fenced';
-  return throttle?.pausesWrites ? 'throttled' : undefined;
+  return member.isDeposed ? 'deposed' : undefined;
 }
 
 function superviseSentinel(observed: ObservedState, memory: NextMemory, round: Round): void {

@@ -3,19 +3,17 @@ import type { FailoverMemory } from '../../election/decide/failover.js';
 import type { FailoverReadinessMemory } from '../../election/decide/failover-readiness.js';
 import type { MemberMemory } from '../../election/decide/member.js';
 import type { NodeLossMemory } from '../../election/decide/node-loss.js';
+import type { PauseMemory } from '../../election/decide/pause.js';
 import type { SlowMasterMemory } from '../../election/decide/slow-master.js';
 import type { Wait } from '../../election/decide/suspicion.js';
 import type { SwitchoverMemory } from '../../election/decide/switchover.js';
 import type { StartMemory } from '../../engine/decide/start.js';
-import type { FenceMemory } from '../../fencing/decide/fence.js';
-import type { PauseMemory } from '../../fencing/decide/pause.js';
 import type { ClockStepMemory } from '../../health/decide/clock-step.js';
 import type { DiskMemory } from '../../health/decide/disk-health.js';
 import { type BusyLoopMemory, CPU_SAMPLE_INTERVAL_MS, type HangMemory } from '../../health/decide/hang.js';
 import { NO_BALLOT } from '../../protocol/state.js';
 import type { IncarnationIdMemory } from '../../receiving/decide/incarnation-id.js';
 import type { ReceivingMemory } from '../../receiving/decide/receiving.js';
-import type { Throttle } from '../../replication/decide/flow-control.js';
 import { type LagMemory, NO_LAG } from '../../replication/decide/lag.js';
 import type { MaintenanceMemory } from '../../replication/decide/maintenance.js';
 import type { RejectionMemory } from '../../replication/decide/rejected-commands.js';
@@ -40,10 +38,8 @@ export interface Memory {
   readonly start: StartMemory;
   readonly maintenance: MaintenanceMemory;
   readonly lag: LagMemory;
-  readonly throttle: Throttle | undefined;
   readonly failoverReadiness: FailoverReadinessMemory;
   readonly pause: PauseMemory;
-  readonly fence: FenceMemory;
   readonly nodeLoss: NodeLossMemory;
   readonly clientRedirect: ClientRedirectMemory;
   readonly hang: HangMemory;
@@ -66,7 +62,7 @@ export interface Memory {
 
 export function newMemory(saved: Partial<SavedMemory> = {}): Memory {
   return {
-    saved: { seenAsMaster: false, fenced: false, paused: false, patient: false, ...saved },
+    saved: { seenAsMaster: false, paused: false, patient: false, ...saved },
     numbers: 0,
     member: { ballot: NO_BALLOT, role: {} },
     failover: {},
@@ -76,10 +72,8 @@ export function newMemory(saved: Partial<SavedMemory> = {}): Memory {
     start: {},
     maintenance: {},
     lag: NO_LAG,
-    throttle: undefined,
     failoverReadiness: {},
     pause: { mayBePaused: saved.paused ?? false },
-    fence: {},
     nodeLoss: {},
     clientRedirect: {},
     hang: {},

@@ -35,8 +35,6 @@ type DriverFields =
   | 'plan'
   | 'servers'
   | 'sentinels'
-  | 'confirmed'
-  | 'confirmPendingSince'
   | 'busySince'
   | 'masterHeartbeats'
   | 'incarnation'
@@ -127,8 +125,6 @@ export class Driver<Query> {
       agents: this.agents,
       isSavingRecord: false,
       restartRequests: this.restartRequests,
-      confirmed: undefined,
-      confirmPendingSince: undefined,
       results: this.results.map,
       incarnation: this.incarnation?.observed,
     };
@@ -212,8 +208,6 @@ export class Driver<Query> {
     const { wallClockOffset = 0 } = observed;
     const due = Math.min(host.observe(observed, now), peers.tick(now));
     peers.setLocalProcess(observed.server);
-    observed.confirmed = peers.confirmed;
-    observed.confirmPendingSince = peers.confirmPendingSince;
     observed.busySince = peers.busySince;
     observed.masterHeartbeats = this.heartbeats.observed;
     const isClockSteady = Math.abs((observed.wallClockOffset ?? 0) - wallClockOffset) < CLOCK_NOISE_MS;

@@ -1,5 +1,4 @@
 import {
-  type ConfirmationResult,
   initialSentinelState,
   initialServerState,
   type MutableSentinelState,
@@ -8,7 +7,7 @@ import {
 } from '../../connections/drive/transport.js';
 import type { EngineProcess, MemberAddress, PodConfig } from '../../state/observed-state.js';
 import type { PollNeeds } from '../../state/orders.js';
-import { type MutablePollState, PeerPoller, RECONNECT_MS } from './peer.js';
+import { PeerPoller, RECONNECT_MS } from './peer.js';
 
 /**
  * The interval between attempts to connect to the local Sentinel. It is short because attempts are cheap, and a
@@ -56,16 +55,12 @@ export interface PeerPollersProps<Query> {
 export class PeerPollers<Query> {
   readonly servers = new Map<MemberAddress, MutableServerState>();
   readonly sentinels = new Map<MemberAddress, MutableSentinelState>();
-  /** The result of the latest WAIT, which checks how many replicas confirm the local master's writes. */
-  confirmed?: ConfirmationResult;
   readonly all: readonly PeerPoller<Query>[];
   private readonly serverPollers: readonly PeerPoller<Query>[];
   private readonly sentinelPollers: readonly PeerPoller<Query>[];
   private readonly nearest?: PeerPoller<Query>;
   /** The local server. Undefined if the pod has none. */
   private readonly own?: PeerPoller<Query>;
-  private readonly confirm?: PeerPoller<Query>;
-  private readonly confirmSeen: MutablePollState = { contact: 'unknown', askedAt: -Infinity };
   private ownProcess: EngineProcess = { state: 'absent', since: -Infinity };
   /** The time at which the local server began to refuse connections. */
   private goneSince?: number;
@@ -77,35 +72,18 @@ export class PeerPollers<Query> {
     this.serverPollers = plan.servers.map((address) => this.addServer(address));
     this.sentinelPollers = plan.sentinels.map((address) => this.addSentinel(address));
     this.nearest = this.sentinelPollers[plan.sentinels.indexOf(plan.nearest)];
-    if (plan.hasServer) {
-      this.own = this.serverPollers[plan.servers.indexOf(plan.me)];
-      this.confirm = this.addConfirmation();
-    }
-    this.all = [...this.serverPollers, ...this.sentinelPollers, ...(this.confirm ? [this.confirm] : [])];
+    if (plan.hasServer) this.own = this.serverPollers[plan.servers.indexOf(plan.me)];
+    this.all = [...this.serverPollers, ...this.sentinelPollers];
   }
 
-  /** The time at which the agent sent the WAIT that has not returned yet. Undefined if none is pending. */
-  get confirmPendingSince(): number | undefined {
-    return this.confirmSeen.pendingSince;
-  }
-
-  /**
-   * The time at which the local server began to reply BUSY because of a script, or undefined if no script is running.
-   *
-   * The agent polls the server on two connections. The most recent poll decides whether the server is busy. If both
-   * connections report BUSY, the earlier start time is returned.
-   */
+  /** The time at which the local server began to reply BUSY because of a script, or undefined if no script is running. */
   get busySince(): number | undefined {
-    const { own, confirmSeen } = this;
-    if (own === undefined) return undefined;
-    const [newer, older] = own.seen.askedAt >= confirmSeen.askedAt ? [own.seen, confirmSeen] : [confirmSeen, own.seen];
-    if (newer.busySince === undefined) return undefined;
-    return Math.min(newer.busySince, older.busySince ?? newer.busySince);
+    return this.own?.seen.busySince;
   }
 
   /** Whether a reply from the local server is pending. */
   get awaitsLocalReply(): boolean {
-    return this.own?.seen.pendingSince !== undefined || this.confirmSeen.pendingSince !== undefined;
+    return this.own?.seen.pendingSince !== undefined;
   }
 
   get isLocalConnected(): boolean {
@@ -114,7 +92,6 @@ export class PeerPollers<Query> {
 
   /** Records the state of the local server's process. */
   setLocalProcess({ state, since }: EngineProcess): void {
-    if (state !== this.ownProcess.state && state === 'running') this.confirmed = undefined;
     // Copy it, because the caller's object may change.
     this.ownProcess = { state, since };
   }
@@ -145,15 +122,12 @@ export class PeerPollers<Query> {
     return next;
   }
 
-  private scheduleServers({ own, servers, confirmed }: PollNeeds, now: number): number {
+  private scheduleServers({ own, servers }: PollNeeds, now: number): number {
     let next = Number.POSITIVE_INFINITY;
     for (const peer of this.serverPollers) {
       if (peer === this.own) {
         // Without a connection, retry as often as the reconnect interval allows.
         if (own !== undefined) next = Math.min(next, peer.want('info', peer.isConnected ? own : 0, now));
-        if (confirmed !== undefined && peer.isConnected) {
-          next = Math.min(next, (this.confirm as PeerPoller<Query>).want('confirm', confirmed, now));
-        }
       } else if (servers !== undefined) next = Math.min(next, peer.want('info', servers, now));
     }
     return next;
@@ -201,27 +175,6 @@ export class PeerPollers<Query> {
       }),
     });
     return peer;
-  }
-
-  private addConfirmation(): PeerPoller<Query> {
-    const { plan, transport, now, changed, unchanged } = this.props;
-    const confirm = transport.confirmQuery((round) => {
-      // WAIT returns as soon as enough replicas have confirmed, so any count above that minimum is chance.
-      const isSame =
-        this.confirmed !== undefined && Math.min(round.replicas, this.confirmed.replicas) >= plan.minReplicas;
-      this.confirmed = round;
-      return isSame;
-    });
-    return new PeerPoller<Query>({
-      connection: (events) => transport.toServer(plan.me, 'confirm', events),
-      seen: this.confirmSeen,
-      queries: { confirm },
-      now,
-      changed,
-      unchanged,
-      connectedOnly: true,
-      reconnectDelay: (at) => this.localDelay(at),
-    });
   }
 
   private addSentinel(address: MemberAddress): PeerPoller<Query> {

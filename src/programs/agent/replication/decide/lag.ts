@@ -37,8 +37,6 @@ export interface ReplicaProgress {
   readonly isAcknowledging: boolean;
   /** Whether the replica has replied since the oldest write that it lacks. If so, it is slow instead of silent. */
   readonly isSlow: boolean;
-  /** Whether the replica has not acknowledged an offset yet. The server counts it even while it loads a full sync. */
-  readonly isLoading: boolean;
   /** Whether the replica is online, and its lag has exceeded `maxLag` and not yet fallen to three quarters of that. */
   readonly isLagging: boolean;
 }
@@ -54,19 +52,16 @@ export interface LagMemory {
 
 export const NO_LAG: LagMemory = { samples: [], replicas: [] };
 
-/**
- * Measures each replica's lag. While the replicas keep up, this needs no request besides the regular INFO.
- * @param wasThrottled whether flow control is on. If so, a restarted agent treats missing writes of unknown age as too old.
- */
-export function measureLag(observed: ObservedState, memory: LagMemory, wasThrottled = false): Step<LagMemory> {
-  const { plan, agents, confirmed, now } = observed;
+/** Measures each replica's lag. While the replicas keep up, this needs no request besides the regular INFO. */
+export function measureLag(observed: ObservedState, memory: LagMemory): Step<LagMemory> {
+  const { plan, agents, now } = observed;
   const info = runningInfo(observed);
   if (!info || (info.role !== 'master' && info.replicas.length === 0)) return idle(NO_LAG, 'not master');
   const { replicationId, offset } = info;
   const before = memory.replicationId === replicationId ? memory : NO_LAG;
   // A busy server executes INFO long after the request, so only the time of the reply is certainly after the write.
   const repliedAt = localServer(observed)?.answeredAt ?? now;
-  const sample = { offset, at: wasThrottled && memory === NO_LAG ? infoAt(observed) - lagLimit(plan) - 1 : repliedAt };
+  const sample = { offset, at: repliedAt };
   const samples = before.samples.at(-1)?.offset === offset ? before.samples : [...before.samples, sample];
 
   const replicas: ReplicaProgress[] = [];
@@ -77,10 +72,7 @@ export function measureLag(observed: ObservedState, memory: LagMemory, wasThrott
   replicas.sort((a, b) => b.offset - a.offset);
 
   const next = { replicationId, replicas, samples: prune(samples, replicas.at(-1)?.offset ?? offset) };
-  const hasFailedWait = confirmed && confirmed.replicas < plan.minReplicas && now - confirmed.askedAt < SUSPECT_LAG_MS;
-  const isSuspect = replicas.some(
-    ({ isAcknowledging, lagMs }) => isAcknowledging && (hasFailedWait || lagMs >= SUSPECT_LAG_MS),
-  );
+  const isSuspect = replicas.some(({ isAcknowledging, lagMs }) => isAcknowledging && lagMs >= SUSPECT_LAG_MS);
   return isSuspect
     ? idle(next, 'a replica may be falling behind', SUSPECT_NEEDS)
     : idle(next, 'no replica is falling behind');
@@ -125,7 +117,6 @@ function progressOf(
     isOnline: links.length > 0,
     isAcknowledging: links.some((link) => link.lagMs <= limit),
     isSlow: repliedAt > lacksSince,
-    isLoading: links.length > 0 && links.every((link) => link.offset === 0),
     isLagging: links.length > 0 && lagMs > (before?.isLagging ? 0.75 * limit : limit),
   };
 }

@@ -97,7 +97,7 @@ export function decideMaintenance(
   }
   return info.role === 'master'
     ? maintainMaster(observed, memory, info, writableEpoch)
-    : maintainReplica(observed, memory, info, isBehind && !observed.plan.strict);
+    : maintainReplica(observed, memory, info, isBehind && !observed.plan.isDurable);
 }
 
 function maintainMaster(

@@ -32,7 +32,7 @@ export function replicationHints(
 }
 
 function delaysReplies({ plan }: ObservedState, lag: LagMemory): boolean {
-  const replica = plan.holdsReplies ? quorumReplica(lag, plan) : undefined;
+  const replica = plan.isDurable ? quorumReplica(lag, plan) : undefined;
   return replica?.isSlow === true && replica.lagMs >= plan.maxLag / 2;
 }
 
@@ -42,11 +42,11 @@ function measuredHints(
   epoch: number,
   isExiting: boolean,
 ): ReplicationHints | undefined {
-  const { minReplicas, maxLag, persistent, holdsReplies } = observed.plan;
+  const { minReplicas, maxLag, persistent, isDurable } = observed.plan;
   const info = runningInfo(observed);
   const lagging = minReplicas > 0 ? replicas.filter(({ isLagging }) => isLagging) : [];
   // Waiting for this master helps only if its volume keeps acknowledged writes that the replicas may lack.
-  if (isExiting && info && persistent && !holdsReplies) {
+  if (isExiting && info && persistent && !isDurable) {
     const unpromotable = ordinalsOf(replicas.filter(({ lagMs }) => lagMs >= CERTAIN_LAG_MS));
     const stoppedAt = { id: info.replicationId, offset: info.offset };
     return { epoch, lagging: ordinalsOf(lagging), unpromotable, stoppedAt };

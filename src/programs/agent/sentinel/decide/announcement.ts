@@ -44,7 +44,7 @@ export function decideAnnouncement(
     // A replica that has joined the term connects while the Sentinels inform the clients.
     const joined = peerReports(observed).filter((peer) => peer.term.epoch === epoch).length;
     // A relay lets new clients wait for the replicas, so they get no errors.
-    if (!plan.holdsReplies && joined < plan.minReplicas && now - since < REPLICAS_WAIT_MS) {
+    if (!plan.isDurable && joined < plan.minReplicas && now - since < REPLICAS_WAIT_MS) {
       return { ...idle(memory, 'waiting for the replicas to join'), again: since + REPLICAS_WAIT_MS - now };
     }
   } else {
@@ -74,7 +74,7 @@ export function announceSentinelPromotion(
   nextNumber: () => number,
 ): Step<SentinelPromotionMemory> {
   const { plan, now, sentinels } = observed;
-  if (plan.strict || term.master === plan.ordinal) return NOT_PROMOTED;
+  if (plan.isDurable || term.master === plan.ordinal) return NOT_PROMOTED;
   if (runningInfo(observed)?.role !== 'master') {
     for (const seen of sentinels.values()) {
       if (freshView(seen, now - ANNOUNCE_INTERVAL_MS)?.failoverInProgress)

@@ -36,8 +36,12 @@ interface DownAfterInput {
  * Returns `busy-reply-threshold`, in milliseconds: how long a script runs before the server replies BUSY to other
  * clients. The threshold is low enough that the agent sees BUSY in time to prevent a failover.
  */
-export function busyReplyMs({ strict, maxLag, downAfter }: Pick<PodConfig, 'strict' | 'maxLag' | 'downAfter'>): number {
-  const limit = strict ? maxLag : downAfter;
+export function busyReplyMs({
+  isDurable,
+  maxLag,
+  downAfter,
+}: Pick<PodConfig, 'isDurable' | 'maxLag' | 'downAfter'>): number {
+  const limit = isDurable ? maxLag : downAfter;
   return Math.max(limit - RAISE_MARGIN_MS, Math.floor(limit / 2));
 }
 

@@ -55,7 +55,7 @@ export function requestVotes(
     ...idle(next, "requesting the Sentinels' votes", { sentinels: 0 }),
     again: 20,
   });
-  if (!plan.strict && isSentinelElected(observed, since)) {
+  if (!plan.isDurable && isSentinelElected(observed, since)) {
     return idle({ ...request, outcome: 'failed' }, 'a Sentinel is performing the failover');
   }
   if (now - since >= VOTE_TIMEOUT_MS) {
@@ -70,13 +70,13 @@ export function requestVotes(
   const all = [...observed.sentinels.values()];
   if (number === undefined) {
     const isComplete = all.every((seen) => seen.askedAt >= since || isSilent(seen, now, VIEW_TIMEOUT_MS));
-    if (reported.answered < required || !(plan.strict || isComplete)) return pending(request);
+    if (reported.answered < required || !(plan.isDurable || isComplete)) return pending(request);
     const next = { epoch: Math.max(request.epoch, reported.epoch + 1), since: now, number: nextNumber() };
     return { ...pending(next), orders: [{ do: 'ask-votes', epoch: next.epoch, number: next.number }] };
   }
   // A Sentinel votes even while it leads a failover. Only its next reply to SENTINEL MASTER shows whether it does.
   const hasVoted = (seen: (typeof all)[number]) =>
-    seen.vote?.order === number && (plan.strict || freshView(seen, since));
+    seen.vote?.order === number && (plan.isDurable || freshView(seen, since));
   const votes = all.filter(hasVoted).flatMap(({ vote }) => vote ?? []);
   const won = votes.filter(({ leader, epoch }) => leader === agentId && epoch === request.epoch).length;
   if (won >= required) return idle({ ...request, outcome: 'won' }, `elected in epoch ${request.epoch}`);
@@ -91,7 +91,7 @@ export function requestVotes(
     ({ leader }) =>
       rivals.filter((vote) => vote.leader === leader).length >= required &&
       leader !== '*' &&
-      !(plan.strict && plan.sentinelIds.includes(leader)),
+      !(plan.isDurable && plan.sentinelIds.includes(leader)),
   );
   return idle({ epoch, since: now, outcome: hasWinner ? 'failed' : 'outvoted' }, `outvoted in epoch ${request.epoch}`);
 }

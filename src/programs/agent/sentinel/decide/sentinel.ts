@@ -198,7 +198,7 @@ function adopt(observed: ObservedState, memory: SentinelSupervision, adoptingSin
   const adopted = newest(memory.sentinel.adopted, reported);
   const seesDown = memory.sentinel.seesDown === true || others.seesDown;
   // A second vote in one epoch is harmless if the Sentinels may not promote.
-  const mayBeElecting = !plan.strict && (seesDown || others.someUnreached);
+  const mayBeElecting = !plan.isDurable && (seesDown || others.someUnreached);
   if (mayBeElecting && isDelayed) return delay(withChanges(memory, { adopted, seesDown }));
   if (mayBeElecting && heldUntil === undefined) {
     const window = Math.min(plan.failoverTimeout, MAX_ELECTION_MS) + 1000;

@@ -15,7 +15,7 @@ export function replacesLocalMasterSince(
   before: number | undefined,
   own: AgentReport | undefined,
 ): number | undefined {
-  if (plan.strict || !plan.hasSentinel || !own?.isLeading) return undefined;
+  if (plan.isDurable || !plan.hasSentinel || !own?.isLeading) return undefined;
   const view = freshView(sentinels.get(plan.nearest), Math.max(sentinel.since, now - REPLY_MAX_AGE_MS));
   const isReplacing = view?.elected && (view.monitored ?? view.master) === plan.me && view.epoch <= own.term.epoch;
   return isReplacing ? (before ?? now) : undefined;

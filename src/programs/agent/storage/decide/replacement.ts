@@ -138,7 +138,7 @@ export function isCovered(
   const marked = unmarkedSeconds <= MAX_MARK_GAP.writing ? markedWritesEnd : undefined;
   const settled = end.position.epoch === term.epoch ? marked : position.estimate;
   // A proven election has every confirmed write, and a source sends a new head the writes that it lacks.
-  const mayLoseWrites = term.isWritable ? plan.strict : !next.isWritable;
+  const mayLoseWrites = term.isWritable ? plan.isDurable : !next.isWritable;
   // Offsets also count Pub/Sub messages, which files lack. Long after a mark, those can outweigh any missing writes.
   if (term.isWritable && !mayLoseWrites && next.epoch !== term.epoch && unmarkedSeconds > MAX_MARK_GAP.idle)
     return false;

@@ -14,7 +14,7 @@ import { type PlainObject, synth } from '../../synth.js';
 /** A topology with the features that enable the optional alerts and panels. */
 export const MONITORED: RedisSentinelProps = {
   namespace: 'shop',
-  profile: Profile.STRICT,
+  profile: Profile.DURABLE,
   persistence: Persistence.of({ appendOnly: {}, snapshots: {} }),
   access: { master: true },
   tls: Tls.fromSecret(),

@@ -83,7 +83,7 @@ describe('the metrics', () => {
     const lag = measureLag(observed, { replicationId: runningInfo(observed)?.replicationId, samples, replicas: [] });
     const memory = { ...initial, lag: lag.memory };
     const counters = new Counters();
-    for (const name of ['demote', 'demote', 'fenced'] as const) counters.count(event(name));
+    for (const name of ['demote', 'demote', 'server-killed'] as const) counters.count(event(name));
     return metrics({
       observed,
       memory,
@@ -199,8 +199,8 @@ describe('the metrics', () => {
   });
 
   it('report each condition, with a reason if it is true', () => {
-    const lines = text({}, { facts: { isFenced: true } });
-    expect(lines).toContain('\nredis_sentinel_agent_condition{type="Fenced",reason="Isolated"} 1\n');
+    const lines = text({}, { facts: { master: { replicasInSync: 0, minReplicas: 1 } } });
+    expect(lines).toContain('\nredis_sentinel_agent_condition{type="WritesRefused",reason="NOREPLICAS"} 1\n');
     expect(lines).toContain('\nredis_sentinel_agent_condition{type="MemoryFull",reason=""} 0\n');
   });
 

@@ -22,13 +22,12 @@ const SWITCHING_OVER: StateOverrides['memory'] = {
   switchover: { current: { cause: 'requested', phase: 'catch-up', since: 0, epoch: 4, elections: 0, pausedAt: 0 } },
 };
 
-const DURABLE = { strict: true, holdsReplies: true };
+const DURABLE = { isDurable: true };
 const UNSAVED = { ...REPLICA, isOnDisk: false };
 const report = { replication: { lagging: [1] } } as unknown as AgentReport;
 const LAGGING = { member: { ...newMemory().member, report } };
 
 describe('readiness', () => {
-  const FENCED = { saved: { ...newMemory().saved, fenced: true } };
   it.each<[ReadinessKind, string, StateOverrides, RegExp | undefined]>([
     ['redis', 'a master', {}, undefined],
     ['redis', 'a replica in sync', { info: REPLICA }, undefined],
@@ -39,7 +38,12 @@ describe('readiness', () => {
       /no link to its master 10.0.0.1/,
     ],
     ['redis', 'a replica in a full sync', { info: { ...REPLICA, syncing: true } }, /full sync/],
-    ['redis', 'a strict replica that is writing its first file', { info: UNSAVED, plan: { strict: true } }, /to disk/],
+    [
+      'redis',
+      'a durable replica that is writing its first file',
+      { info: UNSAVED, plan: { isDurable: true } },
+      /to disk/,
+    ],
     ['redis', 'an async replica that is writing its first file', { info: UNSAVED }, undefined],
     ['redis', 'a durable replica that has caught up', { info: REPLICA, plan: DURABLE }, undefined],
     [
@@ -117,7 +121,6 @@ describe('readiness', () => {
       { named: [undefined, [ME, 4], undefined] },
       /1 of 3 Sentinels reply, and 2 are required/,
     ],
-    ['master', 'a fenced master', { memory: FENCED }, /writes are paused/],
     ['master', 'a master in a switchover', { memory: SWITCHING_OVER }, /a switchover is in progress/],
   ])('for %s: %s', (of, _, input, reason) => {
     const { observed, memory } = observedState(input);
@@ -128,12 +131,9 @@ describe('readiness', () => {
 });
 
 describe('the response to an HAProxy check', () => {
-  const FENCED = { saved: { ...newMemory().saved, fenced: true } };
-
   // Certainty decides whether HAProxy stops sending new connections immediately, or gives the server time.
   it.each<[ReadinessKind, string, StateOverrides, boolean]>([
     ['master', 'a replica', { info: REPLICA }, true],
-    ['master', 'a fenced master', { memory: FENCED }, true],
     ['master', 'a master in a switchover', { memory: SWITCHING_OVER }, true],
     ['master', 'a sealed master', { memory: { member: { ...newMemory().member, isDeposed: true } } }, true],
     ['master', 'a master that has been replaced', { named: ALL_OTHER }, true],

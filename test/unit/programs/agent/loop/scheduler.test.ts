@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Scheduler } from '../../../../../src/programs/agent/loop/drive/scheduler.js';
 import { localServerDelay } from '../../../../../src/programs/agent/peers/drive/peers.js';
 
-const QUIET = { needs: { own: 1000, sentinels: 1000, confirmed: 250 }, again: 1000 };
+const QUIET = { needs: { own: 1000, sentinels: 1000 }, again: 1000 };
 
 function paced(decision = QUIET, due = 5000): Scheduler {
   const scheduler = new Scheduler();
@@ -11,7 +11,7 @@ function paced(decision = QUIET, due = 5000): Scheduler {
 }
 
 describe('the scheduling of an agent', () => {
-  it('is idle if only the confirmation is needed more than once a second', () => {
+  it('is idle if nothing is needed more than once a second', () => {
     expect(paced().isSteadyState).toBe(true);
     expect(paced({ ...QUIET, needs: { ...QUIET.needs, own: 100 } }).isSteadyState).toBe(false);
     expect(paced({ ...QUIET, again: 200 }).isSteadyState).toBe(false);

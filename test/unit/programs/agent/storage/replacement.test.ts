@@ -35,13 +35,13 @@ function replacedAt(offset: number, stream = 'old'): Term {
 it.each<[string, string, boolean, Term, boolean]>([
   ['a master whose replica lacks only the writes after the last mark', 's0', false, replacedAt(500), true],
   ['a master whose replica lacks earlier writes', 's0', false, replacedAt(499), false],
-  ['a strict master whose replica lacks unconfirmed writes', 's0', true, replacedAt(499), true],
-  ['a strict replica that was ahead', 's1', true, replacedAt(500), false],
+  ['a durable master whose replica lacks unconfirmed writes', 's0', true, replacedAt(499), true],
+  ['a durable replica that was ahead', 's1', true, replacedAt(500), false],
   ['a master that was elected again with other data', 's0', false, replacedAt(9999, 'foreign'), false],
   ['a master whose data has changed without an election', 's0', false, OLD.term, false],
   ['a replica whose master has other data without an election', 's1', false, OLD.term, false],
-])('labels the copy of %s', (_, me, strict, next, expected) => {
-  const observed = { ...new Scene({ me, strict }).observed(), epochRecord: recordOf(4, 2) };
+])('labels the copy of %s', (_, me, isDurable, next, expected) => {
+  const observed = { ...new Scene({ me, isDurable }).observed(), epochRecord: recordOf(4, 2) };
   const end = { position: { epoch: 3, offset: 900, bytes: 99 }, markedWritesEnd: 500 };
   expect(isCovered(observed, next, SYNCED, OLD, end)).toBe(expected);
 });
@@ -53,7 +53,7 @@ it.each([
   ['13 s', 's0', 13, 9999, false],
   ['13 s on a replica', 's1', 13, 9999, false],
 ])('labels a copy whose last mark is followed by writes for %s', (_, me, unmarkedSeconds, reached, expected) => {
-  const observed = { ...new Scene({ me, strict: false }).observed(), epochRecord: recordOf(4, 2) };
+  const observed = { ...new Scene({ me, isDurable: false }).observed(), epochRecord: recordOf(4, 2) };
   const end = { position: { epoch: 3, offset: 900, bytes: 99 }, markedWritesEnd: 500, unmarkedSeconds };
   expect(isCovered(observed, replacedAt(reached), SYNCED, OLD, end)).toBe(expected);
 });
@@ -64,8 +64,8 @@ it.each([
   ['lacks a write after the last mark', false, 998, false],
 ])('labels the copy of a replica that was ahead of a master which %s', (_, isIdle, reached, expected) => {
   const end = { position: { epoch: 3, offset: 900, bytes: 99 }, markedWritesEnd: 500, isIdle };
-  for (const strict of [false, true]) {
-    const observed = { ...new Scene({ me: 's1', strict }).observed(), epochRecord: recordOf(4, 2) };
+  for (const isDurable of [false, true]) {
+    const observed = { ...new Scene({ me: 's1', isDurable }).observed(), epochRecord: recordOf(4, 2) };
     expect(isCovered(observed, replacedAt(reached), SYNCED, OLD, end)).toBe(expected);
   }
 });
@@ -76,7 +76,7 @@ it.each<[string, number, boolean, Partial<Term>, boolean]>([
   ['ahead of the new master, without such writes', 5001, true, {}, true],
   ['ahead of the new master after a switchover', 5001, false, { origin: '3/0' }, true],
 ])('labels a copy that lacks Pub/Sub messages, if its replica was seen %s', (_, offset, isIdle, term, expected) => {
-  const observed = { ...new Scene({ me: 's1', strict: false }).observed(), epochRecord: recordOf(4, 2) };
+  const observed = { ...new Scene({ me: 's1', isDurable: false }).observed(), epochRecord: recordOf(4, 2) };
   const note = { ...OLD, stream: { epoch: 3, id: 'old', offset } };
   const end = { position: { epoch: 3, offset: 900, bytes: 99 }, markedWritesEnd: 500, isIdle };
   expect(isCovered(observed, { ...replacedAt(5000), ...term }, SYNCED, note, end)).toBe(expected);

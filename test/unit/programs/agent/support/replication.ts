@@ -45,7 +45,6 @@ export class Replication {
       const lagMs = 1000 * (Math.floor(now / 1000) - Math.floor(replica.ackAt / 1000));
       return { address, offset: replica.offset, lagMs, online: true };
     });
-    scene.confirms = this.replicas.filter(({ received }) => received === this.offset).length;
     scene.says('s0', { offset: this.offset, replicas });
   }
 }

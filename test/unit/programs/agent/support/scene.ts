@@ -21,7 +21,7 @@ export {
 /** The interval at which `goesOn` is called, in milliseconds. */
 const TICK_MS = 10;
 
-const KINDS = ['info', 'view', 'replicas', 'confirm'] as const;
+const KINDS = ['info', 'view', 'replicas'] as const;
 type Kind = (typeof KINDS)[number];
 
 /**

@@ -1,5 +1,4 @@
 import type {
-  ConfirmationResult,
   ConnectionPurpose,
   MutableSentinelState,
   MutableServerState,
@@ -10,9 +9,6 @@ import { isEquivalentInfo, isEquivalentView } from '../../../../../src/programs/
 import type { MemberAddress } from '../../../../../src/programs/agent/state/observed-state.js';
 import { type Query, WorldConnection } from './connection.js';
 import type { World } from './world.js';
-
-/** How long WAIT blocks if too few replicas confirm, in milliseconds. */
-const WAIT_MS = 100;
 
 /** A `Transport` that takes its replies from a scripted `World` instead of sockets. */
 export class WorldTransport implements Transport<Query> {
@@ -67,18 +63,6 @@ export class WorldTransport implements Transport<Query> {
         Object.assign(seen, { replicas: world.flagsOf(address), replicasAt });
         return 'answered';
       }),
-    };
-  }
-
-  confirmQuery(confirmed: (round: ConfirmationResult) => boolean): Query {
-    const { world } = this;
-    return {
-      kind: 'confirmed',
-      takes: () => {
-        if (world.confirms === undefined) return Infinity;
-        return world.confirms < world.plan.minReplicas ? WAIT_MS : 0;
-      },
-      answer: (askedAt) => (confirmed({ askedAt, replicas: world.confirms ?? 0 }) ? 'same' : 'answered'),
     };
   }
 

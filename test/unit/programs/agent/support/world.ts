@@ -37,7 +37,7 @@ export interface SceneProps extends Partial<Omit<PodConfig, 'servers' | 'sentine
 
 /**
  * The scripted state of a topology and of one agent's pod. The servers are s0, s1 and so on, and the Sentinels q0, q1
- * and so on. Initially the topology is healthy and strict, and s0 is master.
+ * and so on. Initially the topology is healthy and durable, and s0 is master.
  */
 export class World {
   now = BEGIN;
@@ -65,8 +65,6 @@ export class World {
   promoteOrdered = false;
   switchover?: ObservedState['switchover'];
   cpu?: ObservedState['sentinelCpu'];
-  /** How many replicas confirm a write. Undefined means that WAIT gets no reply. */
-  confirms: number | undefined;
   /** The latency of each reply, in milliseconds. */
   latency = 0;
   /** The number of requests sent so far, by kind. */
@@ -80,7 +78,6 @@ export class World {
     const { servers, sentinels } = this.plan;
     this.epochRecord = recordOf(EPOCH, 0, servers.length);
     for (const ordinal of servers.keys()) if (ordinal !== this.plan.ordinal) this.agentSays(ordinal, {});
-    this.confirms = servers.length - 1;
     for (const address of servers) this.infos.set(address, address === 's0' ? master() : replica());
     for (const address of sentinels) {
       this.views.set(address, view());
@@ -183,10 +180,8 @@ function planOf(props: SceneProps): PodConfig {
     failoverTimeout: 10_000,
     minReplicas: 1,
     maxLag: 2000,
-    flowControl: (props.strict ?? true) && !props.holdsReplies,
-    strict: true,
-    holdsReplies: false,
-    syncsWrites: props.strict ?? true,
+    isDurable: true,
+    syncsWrites: props.isDurable ?? true,
     detectNodeLoss: false,
     switchOverOnSlowDisk: true,
     persistent: true,

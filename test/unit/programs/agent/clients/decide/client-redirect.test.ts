@@ -55,7 +55,7 @@ describe('an isolated master', () => {
       {},
       (scene) => cutOff(scene).sentinelsSay('refused', ['q1']),
     ],
-    ['it is not configured to reject writes', { minReplicas: 0, strict: false }, cutOff],
+    ['it is not configured to reject writes', { minReplicas: 0, isDurable: false }, cutOff],
     ['it has become a replica', {}, (scene) => cutOff(scene).says('s0', { role: 'replica' })],
   ])('does not redirect its clients if %s', (_, props, change) => {
     const scenario = play(new Scene(props));
@@ -71,7 +71,7 @@ describe('an isolated master', () => {
 describe('the Sentinel of an isolated master', () => {
   /** Isolates a master, and runs until its agent has stopped the Sentinel. */
   function ended() {
-    const scenario = playAgent(new Scene({ strict: false })).run(1000);
+    const scenario = playAgent(new Scene({ isDurable: false })).run(1000);
     scenario.onOrder = (order) => {
       if (order.do === 'end-sentinel') {
         scenario.scene.sentinel = { state: 'waiting', since: scenario.scene.now };

@@ -7,7 +7,7 @@ it('starts an election if a peer follows this server in a term that its restored
   const record = { ...recordOf(4, 1), promised: ballotOf(6) };
   const returned = reportOf(2, recordOf(6, 1));
   const member = { ordinal: 1, size: 3, record, ballot: record.promised, peers: [returned] };
-  const observed = new Scene({ me: 's1', strict: true }).observed();
+  const observed = new Scene({ me: 's1', isDurable: true }).observed();
   const { memory: trigger } = detectFailure(observed, member, returned.term, reportOf(1, record), false);
   expect(trigger).toEqual({ reason: 'server-exited', isOwn: true });
 });

@@ -10,7 +10,7 @@ import { counter, Scene } from '../../support/scene.js';
 
 describe('an agent without a valid record', () => {
   interface Situation extends Partial<ObservedState> {
-    readonly strict?: boolean;
+    readonly isDurable?: boolean;
     readonly missing?: number;
     readonly afterMs?: number;
     readonly view?: Parameters<Scene['sentinelsSay']>[0];
@@ -23,23 +23,23 @@ describe('an agent without a valid record', () => {
     ['writes one record at a time', { isSavingRecord: true }, []],
     ["first discards another topology's data", { data, epochRecord: recordOf(9, 1) }, ['set-fact', 'read-position']],
     ["then drops that topology's epoch", { epochRecord: recordOf(9, 1) }, ['epoch 5']],
-    ['waits for every agent in strict', { missing: 2, afterMs: 600_000 }, []],
-    ['needs no Sentinel in strict', { view: 'refused' }, ['epoch 5']],
+    ['waits for every agent in durable', { missing: 2, afterMs: 600_000 }, []],
+    ['needs no Sentinel in durable', { view: 'refused' }, ['epoch 5']],
     [
       'stops waiting for an operator, but does not promote',
       { missing: 2, promoteOrdered: true },
       ['epoch 5', 'forget-promote'],
     ],
-    ['otherwise needs the Sentinels', { strict: false, view: 'refused', afterMs: 600_000 }, []],
-    ["otherwise needs only the master's report", { strict: false, missing: 2, view: { epoch: 7 } }, ['epoch 5']],
-    ['otherwise waits for that report', { strict: false, missing: 0, afterMs: 1999 }, []],
+    ['otherwise needs the Sentinels', { isDurable: false, view: 'refused', afterMs: 600_000 }, []],
+    ["otherwise needs only the master's report", { isDurable: false, missing: 2, view: { epoch: 7 } }, ['epoch 5']],
+    ['otherwise waits for that report', { isDurable: false, missing: 0, afterMs: 1999 }, []],
     [
       "uses the Sentinels' epoch after 2 s",
-      { strict: false, missing: 0, afterMs: 2000, view: { epoch: 7 } },
+      { isDurable: false, missing: 0, afterMs: 2000, view: { epoch: 7 } },
       ['epoch 7'],
     ],
-  ])('%s', (_, { strict = true, missing = -1, afterMs = 0, view = {}, ...changes }, expected) => {
-    const scene = new Scene({ me: 's1', strict }).sentinelsSay(view);
+  ])('%s', (_, { isDurable = true, missing = -1, afterMs = 0, view = {}, ...changes }, expected) => {
+    const scene = new Scene({ me: 's1', isDurable }).sentinelsSay(view);
     scene.reports.delete(missing);
     scene.epochRecord = undefined;
     scene.data = { there: false, position: NO_DATA };
@@ -56,8 +56,8 @@ describe('an agent without a valid record', () => {
 });
 
 describe('a failover by the Sentinels', () => {
-  const failedOver = (strict = false) =>
-    new Scene({ me: 's1', strict }).says('s2', { role: 'master' }).sentinelsSay({ master: 's2', epoch: 6 });
+  const failedOver = (isDurable = false) =>
+    new Scene({ me: 's1', isDurable }).says('s2', { role: 'master' }).sentinelsSay({ master: 's2', epoch: 6 });
 
   function adopted(scene: Scene, epoch = 5) {
     const member = { ordinal: 1, size: 3, record: recordOf(5, 0), ballot: ballotOf(epoch), peers: [] };
@@ -74,7 +74,7 @@ describe('a failover by the Sentinels', () => {
   });
 
   it.each<[string, Scene, number?]>([
-    ['the topology is strict', failedOver(true)],
+    ['the topology is durable', failedOver(true)],
     ['the agent has a ballot of that epoch', failedOver(), 6],
     ['only a minority reports it', failedOver().sentinelsSay({ master: 's0', epoch: 5 }, ['q0', 'q2'])],
     ['the reported master is a replica', failedOver().says('s2', { role: 'replica' })],

@@ -75,13 +75,13 @@ it('a restarted server gets its role again', () => {
 
 describe('a promotion that the agent has not ordered', () => {
   it.each<[string, boolean, Parameters<Scene['sentinelsSay']>[0], number[]]>([
-    ['is undone at once in strict', true, { master: 's1', epoch: 6 }, [0]],
+    ['is undone at once in durable', true, { master: 's1', epoch: 6 }, [0]],
     ['is otherwise undone after the failover timeout', false, {}, [10]],
     ['stays if the Sentinels report a newer epoch', false, { master: 's1', epoch: 6 }, []],
     ['stays during their failover', false, { failoverInProgress: true, elected: true }, []],
     ['stays while they are unreachable', false, 'silent', []],
-  ])('%s', (_, strict, view, seconds) => {
-    const scenario = play(new Scene({ me: 's1', strict }), { role: FOLLOWER }).run(1000);
+  ])('%s', (_, isDurable, view, seconds) => {
+    const scenario = play(new Scene({ me: 's1', isDurable }), { role: FOLLOWER }).run(1000);
     scenario.scene.says('s1', { role: 'master' }).sentinelsSay(view);
     const corrections = scenario.run(20_000).given.slice(1);
     expect(corrections.map(({ at }) => Math.floor(at / 1000) - 1)).toEqual(seconds);

@@ -24,9 +24,9 @@ interface Election {
   readonly isForced?: boolean;
 }
 
-function outcomeOf(strict: boolean, election: Election): string {
+function outcomeOf(isDurable: boolean, election: Election): string {
   const { promised, afterMs = 0, plan, agents = {}, servers = {}, preferred, isForced = false } = election;
-  const scene = new Scene({ me: 's1', strict, ...plan }).advance(10);
+  const scene = new Scene({ me: 's1', isDurable, ...plan }).advance(10);
   const report = (ordinal: number) => reportOf(ordinal, { ...recordOf(5, 0), promised: ballotOf(6) }, agents[ordinal]);
   scene.reports.clear();
   scene.promoteOrdered = isForced;
@@ -195,7 +195,7 @@ it("an operator can choose the last master's snapshot instead of a running serve
   expect(outcomeOf(false, { promised, agents: { 0: {} }, servers, isForced: true })).toBe('forces 1');
 });
 
-describe.each([true, false])("with strict: %s, the last master's snapshot", (strict) => {
+describe.each([true, false])("with durable: %s, the last master's snapshot", (isDurable) => {
   it.each<[string, number | undefined, Position, number]>([
     ['loses to a replica that has not connected yet', 10, streamAt(4, 20, { maxEpoch: 5 }), 1],
     ['loses to a replica whose agent has missed the failover', 10, streamAt(4, 20), 1],
@@ -205,7 +205,7 @@ describe.each([true, false])("with strict: %s, the last master's snapshot", (str
   ])('%s', (_, estimate, running, winner) => {
     const snapshot = { ...MASTER_SNAPSHOT, estimate };
     const election = { promised: [snapshot, running, WIPED], plan: { syncsWrites: false } };
-    expect(outcomeOf(strict, election)).toBe(`guesses ${winner}`);
+    expect(outcomeOf(isDurable, election)).toBe(`guesses ${winner}`);
   });
 });
 
@@ -294,7 +294,7 @@ it('the master of an earlier epoch does not replace the unreadable files of a la
   expect(outcomeOf(false, { promised, ...LATE })).toMatch('cannot be read');
 });
 
-describe.each([true, false])('with strict: %s, an election', (strict) => {
+describe.each([true, false])('with durable: %s, an election', (isDurable) => {
   it.each<[string, Election, string]>([
     ['chooses the highest offset', { promised: [NONE, BEHIND, AHEAD], preferred: 1 }, 'proves 2'],
     ['breaks a tie by the lowest ordinal', { promised: [NONE, AHEAD, AHEAD] }, 'proves 1'],
@@ -351,7 +351,7 @@ describe.each([true, false])('with strict: %s, an election', (strict) => {
           { ...SHORT_FILE, file: { epoch: 5, offset: 10, bytes: 9 } },
         ],
       },
-      strict ? 'proves 0' : 'guesses 2',
+      isDurable ? 'proves 0' : 'guesses 2',
     ],
     [
       'chooses the longest file if every file was shortened',
@@ -379,19 +379,21 @@ describe.each([true, false])('with strict: %s, an election', (strict) => {
       'the data files of server 2 cannot be read',
     ],
   ])('%s', (_, election, outcome) => {
-    expect(outcomeOf(strict, election)).toContain(outcome);
+    expect(outcomeOf(isDurable, election)).toContain(outcome);
   });
 
   it('waits if all files have lost their marks, and prefers an intact file to those', () => {
     const unmarked = (estimate: number) => ({ epoch: 1, maxEpoch: 1, ...SHORTENED, estimate });
-    const choose = (...promised: Position[]) => outcomeOf(strict, { promised, plan: { syncsWrites: false }, ...LATE });
+    const choose = (...promised: Position[]) =>
+      outcomeOf(isDurable, { promised, plan: { syncsWrites: false }, ...LATE });
     expect(choose(unmarked(20), unmarked(30), unmarked(10))).toContain('have lost their ends');
     expect(choose(unmarked(20), unmarked(30), fileAt(1, 10))).toBe('guesses 2');
   });
 
   it('waits if a damaged snapshot is newer than every readable one', () => {
     const snapshot = (estimate: number) => ({ epoch: 1, maxEpoch: 5, mayHaveLostWrites: true, estimate });
-    const choose = (...promised: Position[]) => outcomeOf(strict, { promised, plan: { syncsWrites: false }, ...LATE });
+    const choose = (...promised: Position[]) =>
+      outcomeOf(isDurable, { promised, plan: { syncsWrites: false }, ...LATE });
     const damaged = { ...snapshot(30), ...UNREADABLE };
     expect(choose(damaged, snapshot(10), snapshot(30))).toBe('guesses 2');
     expect(choose(damaged, snapshot(10), snapshot(20))).toContain('server 0 cannot be read');
@@ -401,7 +403,7 @@ describe.each([true, false])('with strict: %s, an election', (strict) => {
     ['a server is missing', [NONE, WIPED, WIPED]],
     ['a file is unreadable', [WIPED, WIPED, UNREADABLE]],
   ])('does not advise a promotion while %s', (_, promised) => {
-    expect(outcomeOf(strict, { promised, ...LATE })).not.toMatch(/promote|proves|guesses/);
+    expect(outcomeOf(isDurable, { promised, ...LATE })).not.toMatch(/promote|proves|guesses/);
   });
 });
 
@@ -415,7 +417,7 @@ it.each<[string, Election, string]>([
   ],
   ...[TORN, SHORTENED].map((repair): [string, Election, string] => [
     `does not take the end of a ${repair.repair} file for the last write that its server confirmed`,
-    { promised: [NONE, { ...SHORT_FILE, ...repair }, LONG_FILE], plan: { holdsReplies: true }, ...LATE },
+    { promised: [NONE, { ...SHORT_FILE, ...repair }, LONG_FILE], plan: { isDurable: true }, ...LATE },
     'Waiting for server 0',
   ]),
   [
@@ -435,10 +437,10 @@ it.each<[string, Election, string]>([
   ],
   [
     'does not wait for the last master in saved',
-    { promised: [NONE, SHORT_FILE, LONG_FILE], plan: { holdsReplies: true } },
+    { promised: [NONE, SHORT_FILE, LONG_FILE], plan: { isDurable: true } },
     'proves 2',
   ],
-])('a strict election %s', (_, election, outcome) => {
+])('a durable election %s', (_, election, outcome) => {
   expect(outcomeOf(true, election)).toContain(outcome);
 });
 

@@ -7,27 +7,20 @@ import {
 import { Play, playAgent } from '../../support/play.js';
 import { Scene, type SceneProps } from '../../support/scene.js';
 
-const LIMIT = 2000;
-
 /** Runs only the hang decision, with the polling that the rest of the agent requests. */
 function play(scene: Scene, seenAsMaster = true): Play<HangMemory> {
   return new Play<HangMemory>(scene, {}, (observed, memory) => {
     const step = decideHang(observed, memory, seenAsMaster);
-    return { ...step, needs: { own: 1000, ...(seenAsMaster && { confirmed: 250 }), ...step.needs } };
+    return { ...step, needs: { own: 1000, ...step.needs } };
   });
 }
 
 function hang(scene: Scene): void {
   scene.says(scene.plan.me, 'silent');
-  scene.confirms = undefined;
 }
 
 function slow(scene: Scene, ms: number): void {
   scene.latency = ms;
-}
-
-function pauseWrites(scene: Scene): void {
-  scene.confirms = undefined;
 }
 
 /** Hangs the server, and returns the milliseconds until it is killed. Undefined if it is not killed within `ms`. */
@@ -41,10 +34,9 @@ function endedAfter(scenario: Play<HangMemory>, ms: number): number | undefined 
 
 describe('an unresponsive server', () => {
   it.each<[string, SceneProps, boolean, number]>([
-    ['a strict master, after max-lag', {}, true, LIMIT],
-    ['a strict server that has never replied as master, after 60 s', {}, false, HANG_TIMEOUT_MS],
-    ['a master that is not strict, after 60 s', { strict: false }, true, HANG_TIMEOUT_MS],
-    ['a strict replica, after 60 s', { me: 's1' }, false, HANG_TIMEOUT_MS],
+    ['a master, after 60 s', {}, true, HANG_TIMEOUT_MS],
+    ['a master in async, after 60 s', { isDurable: false }, true, HANG_TIMEOUT_MS],
+    ['a replica, after 60 s', { me: 's1' }, false, HANG_TIMEOUT_MS],
   ])('is killed: %s', (_, props, seenAsMaster, limit) => {
     const after = endedAfter(play(new Scene(props), seenAsMaster), 100_000) as number;
     expect(after).toBeGreaterThanOrEqual(limit - 50);
@@ -65,31 +57,9 @@ describe('an unresponsive server', () => {
     expect(decisionsIn(3000)).toBeLessThan(2 * before);
   });
 
-  it('is killed within max-lag plus one 0.25 s poll, whenever the hang begins', () => {
-    for (let phase = 0; phase < 1000; phase += 90) {
-      const scene = new Scene();
-      const scenario = play(scene);
-      scenario.run(phase);
-      const after = endedAfter(scenario, 10_000) as number;
-      expect(after).toBeGreaterThanOrEqual(LIMIT - 50);
-      expect(after).toBeLessThanOrEqual(LIMIT + 350);
-    }
-  });
-
-  it.each([
-    { silence: LIMIT - 60, ended: false },
-    { silence: LIMIT + 20, ended: true },
-  ])('in strict is killed after $silence ms without a reply: $ended', ({ silence, ended }) => {
-    const scene = new Scene();
-    scene.says('s0', 'silent').ask('info', 's0');
-    const { memory } = decideHang(scene.advance(silence - 60).observed(), {}, true);
-    const { orders } = decideHang(scene.advance(60).observed(), memory, true);
-    expect(orders).toEqual(ended ? [{ do: 'end-server' }] : []);
-  });
-
   it('is killed once, and again after 5 s if that had no effect', () => {
     const scenario = play(new Scene());
-    endedAfter(scenario, 10_000);
+    endedAfter(scenario, 70_000);
     scenario.run(4800);
     expect(scenario.orders('end-server')).toHaveLength(1);
     scenario.run(400);
@@ -98,9 +68,9 @@ describe('an unresponsive server', () => {
 
   it('is logged with the time without a reply and the timeout', () => {
     const scenario = play(new Scene());
-    endedAfter(scenario, 10_000);
+    endedAfter(scenario, 70_000);
     expect(scenario.logged).toEqual([
-      expect.stringMatching(/^server-killed silentMs=2\d\d\d limitMs=2000 reason=unresponsive$/),
+      expect.stringMatching(/^server-killed silentMs=60\d\d\d limitMs=60000 reason=unresponsive$/),
     ]);
   });
 });
@@ -114,7 +84,6 @@ describe('a server is not killed', () => {
     ['if its certificate is not trusted', (scene) => scene.says('s0', 'untrusted')],
     ['if it refuses connections', (scene) => scene.says('s0', 'refused')],
     ['if it is loading', (scene) => scene.says('s0', { loading: true })],
-    ['if PUBLISH blocks because writes are paused', (scene) => pauseWrites(scene)],
   ])('%s', (_, change) => {
     const scene = new Scene();
     const scenario = play(scene).run(3000);
@@ -123,49 +92,11 @@ describe('a server is not killed', () => {
     expect(scenario.orders()).toEqual([]);
   });
 
-  it('if its writes are paused and its replies then take 0.6 s', () => {
-    const scene = new Scene();
-    const scenario = play(scene).run(3000);
-    scene.confirms = undefined;
-    scenario.run(5000);
-    scene.latency = 600;
-    scenario.run(20_000);
-    expect(scenario.orders()).toEqual([]);
-  });
-
-  it('if a slow disk delays PUBLISH beyond max-lag while other replies arrive', () => {
-    const scene = new Scene();
-    const scenario = play(scene).run(3000);
-    scene.latency = 1500;
-    scenario.run(240);
-    // PUBLISH is sent just after INFO, and is still pending when the INFO reply arrives.
-    scene.confirms = undefined;
-    scenario.run(30_000);
-    expect(scenario.orders()).toEqual([]);
-  });
-
   it('because of time in which the agent itself was stalled', () => {
     const scene = new Scene();
     const scenario = play(scene).run(3000);
     for (let turn = 0; turn < 20; turn++) scenario.run(300).scene.stall(5000);
     expect(scenario.orders()).toEqual([]);
-  });
-
-  it('just after an agent stall, when its reply may be unread or about to arrive', () => {
-    for (let ms = LIMIT - 200; ms < LIMIT + 100; ms += 10) {
-      const scene = new Scene();
-      const scenario = play(scene).run(3000);
-      hang(scene);
-      scenario.run(ms);
-      const already = scenario.orders().length;
-      // The agent's clock excludes only the part of a stall that is more than 50 ms past the next scheduled wake-up.
-      scene.stall(1000).advance(90);
-      scenario.run(10);
-      scene.says('s0', {});
-      scene.confirms = 2;
-      scenario.run(3000);
-      expect(scenario.orders(), `${ms} ms`).toHaveLength(already);
-    }
   });
 
   it('while it waits to start, even if an earlier request got no reply', () => {
@@ -178,20 +109,8 @@ describe('a server is not killed', () => {
   });
 });
 
-describe('while writes are paused', () => {
-  it('the agent polls INFO only a few times a second', () => {
-    const scene = new Scene();
-    const scenario = play(scene).run(3000);
-    scene.confirms = undefined;
-    scenario.run(3000);
-    scene.asked.info = 0;
-    scenario.run(10_000);
-    expect(scene.asked.info).toBeLessThanOrEqual(25);
-  });
-});
-
 describe('hang detection in the complete agent', () => {
-  it('kills a hung strict master, and opens a ballot as soon as it has exited', () => {
+  it('kills a hung master, and opens a ballot as soon as it has exited', () => {
     const scene = new Scene();
     const scenario = playAgent(scene, { seenAsMaster: true }).run(3000);
     hang(scene);
@@ -201,26 +120,25 @@ describe('hang detection in the complete agent', () => {
       return true;
     };
     const began = scenario.at;
-    scenario.until(() => scenario.memory.member.ballot.epoch > 5, 10_000);
+    scenario.until(() => scenario.memory.member.ballot.epoch > 5, 70_000);
     expect(scenario.logged).toContain('election-started epoch=6 reason=server-exited');
-    expect(scenario.at - began).toBeLessThan(3000);
+    expect(scenario.at - began).toBeLessThan(HANG_TIMEOUT_MS + 1500);
   });
 
   it('detects a hang on an established connection', () => {
     const scene = new Scene();
     const scenario = playAgent(scene, { seenAsMaster: true }).run(3000);
     scene.says('s0', 'silent');
-    scenario.run(60_000);
+    scenario.run(62_000);
     expect(scenario.orders('end-server').length).toBeGreaterThan(0);
   });
 });
 
 describe('a server that still replies', () => {
   it.each<[string, SceneProps, boolean, number | undefined]>([
-    ['strict', {}, false, 13],
-    ['strict and isolated', {}, true, 2],
-    ['durable and isolated', { holdsReplies: true }, true, 13],
-    ['not strict', { strict: false }, true, undefined],
+    ['durable', {}, false, 13],
+    ['durable and isolated', { isDurable: true }, true, 13],
+    ['not durable', { isDurable: false }, true, undefined],
   ])('has a time limit for scripts that depends on the master being %s', (_, props, isIsolated, seconds) => {
     const scene = new Scene(props);
     if (isIsolated) scene.reports.clear();

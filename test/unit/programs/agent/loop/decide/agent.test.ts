@@ -18,15 +18,15 @@ function idle(me: string, props = {}) {
 
 describe('an idle, healthy topology', () => {
   it.each([
-    // The local INFO and the Sentinels are polled once a second. A strict master also sends WAIT four times a second.
-    { me: 's0', strict: true, asked: { info: 60, view: 180, confirmed: 240, replicas: 0 } },
-    { me: 's0', strict: false, asked: { info: 60, view: 180, confirmed: 0, replicas: 0 } },
-    { me: 's1', strict: true, asked: { info: 60, view: 60, confirmed: 0, replicas: 0 } },
-    { me: 's2', strict: false, asked: { info: 60, view: 60, confirmed: 0, replicas: 0 } },
+    // The local INFO and the Sentinels are polled once a second.
+    { me: 's0', isDurable: true, asked: { info: 60, view: 180, replicas: 0 } },
+    { me: 's0', isDurable: false, asked: { info: 60, view: 180, replicas: 0 } },
+    { me: 's1', isDurable: true, asked: { info: 60, view: 60, replicas: 0 } },
+    { me: 's2', isDurable: false, asked: { info: 60, view: 60, replicas: 0 } },
   ])(
-    'needs few requests per minute, no commands except marks, and no log lines ($me, strict: $strict)',
-    ({ me, strict, asked }) => {
-      const { scene, play } = idle(me, { strict });
+    'needs few requests per minute, no commands except marks, and no log lines ($me, isDurable: $isDurable)',
+    ({ me, isDurable, asked }) => {
+      const { scene, play } = idle(me, { isDurable });
       const marks = play.orders('mark');
       expect(play.orders()).toEqual(marks);
       // An idle master still writes marks, so that its file has a position even after an AOF rewrite.

@@ -74,12 +74,7 @@ describe('change detection in the reply of a Sentinel', () => {
 
 describe('idle detection', () => {
   it.each([
-    [
-      'idle if state is polled once a second and confirmations four times a second',
-      { own: 1000, nearest: 1000, confirmed: 250 },
-      1000,
-      true,
-    ],
+    ['idle if state is polled once a second', { own: 1000, nearest: 1000 }, 1000, true],
     ['not idle if anything is polled more often', { own: 1000, sentinels: 200 }, 1000, false],
     ['not idle if a decision is waiting on a timer', { own: 1000 }, 50, false],
   ])('%s: %o', (_, needs, again, atEase) => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { playAgent } from '../../support/play.js';
 import { Replication } from '../../support/replication.js';
-import { follower, OFFSET, Scene } from '../../support/scene.js';
+import { Scene } from '../../support/scene.js';
 
 function start() {
-  const scene = new Scene({ strict: false, persistent: false, flowControl: true });
+  const scene = new Scene({ isDurable: false, persistent: false });
   const links = new Replication(scene);
   const play = playAgent(scene, { seenAsMaster: true }).run(3000);
   const replica = (ordinal: number) => play.memory.lag.replicas.find((one) => one.ordinal === ordinal);
@@ -51,25 +51,5 @@ describe("a replica's lag", () => {
     scene.says('s0', { replicationId: 'next' });
     play.run(500);
     expect(replica(1)?.lagMs).toBeLessThanOrEqual(500);
-  });
-});
-
-describe('flow control pauses writes', () => {
-  it.each([
-    ['if all replicas acknowledge but receive nothing', [0, 0], true, true],
-    ['not if one replica keeps up', [0, 1e9], true, false],
-    ['not if the replicas are silent', [0, 0], false, false],
-  ])('%s', (_, linkRates, acknowledges, expected) => {
-    const { scene, links, play } = start();
-    Object.assign(links, { linkRates, acknowledges });
-    scene.says('s1', 'silent').says('s2', 'silent');
-    expect(play.run(5000).orders('pause').length > 0).toBe(expected);
-  });
-
-  it('even if a replica outside the topology is in sync', () => {
-    const scene = new Scene();
-    const members = ['s1', 's2'].map((address) => ({ ...follower, address }));
-    scene.says('s0', { offset: 2 * OFFSET, replicas: [...members, { ...follower, address: 'archiver', offset: 1e9 }] });
-    expect(playAgent(scene).run(5000).memory.throttle?.pausesWrites).toBe(true);
   });
 });

@@ -13,7 +13,7 @@ import { EPOCH, NEVER_AUTHENTICATED, ORPHAN, Scene, type SceneProps } from '../.
 function play(scene: Scene, saved: Partial<SavedMemory> = {}, undisturbed = true): Play<MaintenanceState> {
   const memory: MaintenanceState = {
     maintenance: {},
-    saved: { seenAsMaster: false, paused: false, fenced: false, patient: false, ...saved },
+    saved: { seenAsMaster: false, paused: false, patient: false, ...saved },
   };
   return new Play(scene, memory, (observed, before) =>
     decideMaintenance(observed, before, undisturbed ? scene.epochRecord?.term.epoch : undefined),
@@ -268,7 +268,7 @@ describe('the position mark', () => {
   it.each<[string, (scene: Scene) => void, SceneProps?, boolean?]>([
     ['too few replicas are connected', (scene) => scene.says('s0', { replicas: [] })],
     ['persistence is off', () => {}, { persistent: false }],
-    ['writes are paused by a fence or a switchover', () => {}, {}, false],
+    ['writes are paused by a switchover', () => {}, {}, false],
   ])('is not written if %s', (_, change, props = {}, undisturbed = true) => {
     const scene = new Scene(props);
     change(scene);

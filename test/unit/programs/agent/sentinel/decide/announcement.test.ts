@@ -14,7 +14,7 @@ const BY_Q2 = { leader: 'id-q2', epoch: 6 };
 
 /** Creates a scene in which Sentinel q2 is running a failover and has just promoted the local server s1. */
 function promoted(props: SceneProps = {}, flags = 'slave,promoted'): Scene {
-  return new Scene({ me: 's1', strict: false, ...props })
+  return new Scene({ me: 's1', isDurable: false, ...props })
     .says('s1', { role: 'master' })
     .says('s0', 'silent')
     .sentinelsSay({ failoverInProgress: true }, ['q2'])
@@ -69,7 +69,7 @@ describe('a server that a Sentinel has just promoted', () => {
     ['the Sentinels have lost their votes', promoted(), () => ({ leader: '*', epoch: 6 })],
     ['the elected Sentinel is not promoting this server', promoted({}, 'slave'), () => BY_Q2],
     ['the elected Sentinel does not reply', promoted().sentinelsSay('silent', ['q2']), () => BY_Q2],
-    ['the topology is strict', promoted({ strict: true })],
+    ['the topology is durable', promoted({ isDurable: true })],
     ['the votes went to an agent', promoted(), () => ({ leader: 'agent-0', epoch: 6 })],
     ['it is not master', promoted().says('s1', { role: 'replica' }).askAll()],
   ])('is not announced if %s', (_, scene, vote) => {
@@ -101,7 +101,7 @@ describe('a server that a Sentinel has just promoted', () => {
 
 describe('the complete agent', () => {
   it('detects the promotion of its replica, announces it, and adopts the term', () => {
-    const scene = new Scene({ me: 's1', strict: false });
+    const scene = new Scene({ me: 's1', isDurable: false });
     const scenario = playAgent(scene).run(2000);
     scenario.onOrder = (order) => {
       if (order.do !== 'ask-given-votes') return false;

@@ -88,10 +88,10 @@ describe('during a long script, down-after is raised', () => {
 });
 
 it.each([
-  [{ strict: true, maxLag: 2000, downAfter: 3000 }, 1000],
-  [{ strict: false, maxLag: 3000, downAfter: 3000 }, 2000],
-  [{ strict: false, maxLag: 0, downAfter: 1000 }, 500],
-  [{ strict: false, maxLag: 0, downAfter: 500 }, 250],
+  [{ isDurable: true, maxLag: 2000, downAfter: 3000 }, 1000],
+  [{ isDurable: false, maxLag: 3000, downAfter: 3000 }, 2000],
+  [{ isDurable: false, maxLag: 0, downAfter: 1000 }, 500],
+  [{ isDurable: false, maxLag: 0, downAfter: 500 }, 250],
 ])('the BUSY reply starts before any timeout expires: %j after %i ms', (plan, expected) => {
   expect(busyReplyMs(plan)).toBe(expected);
 });

@@ -20,7 +20,7 @@ function play(scene: Scene, patient = false, hadDataRecorded = false): Play<Sent
 
 /** Creates a scene in which the local Sentinel waits to start and has no state file. */
 function waiting(props: SceneProps = {}): Scene {
-  const scene = new Scene({ strict: false, ...props }).sentinelsSay('refused', ['q0']);
+  const scene = new Scene({ isDurable: false, ...props }).sentinelsSay('refused', ['q0']);
   scene.sentinel = { state: 'waiting', since: scene.now - 1000 };
   scene.sentinelState = NO_FILE;
   return scene.forget();

@@ -3,7 +3,7 @@ import {
   decidePause,
   type PauseMemory,
   type PauseReason,
-} from '../../../../../../src/programs/agent/fencing/decide/pause.js';
+} from '../../../../../../src/programs/agent/election/decide/pause.js';
 import { Play } from '../../support/play.js';
 import { counter, Scene } from '../../support/scene.js';
 
@@ -16,7 +16,6 @@ function play(scene: Scene, input: { reason?: PauseReason }, mayBePaused = false
 }
 
 it.each<[PauseReason, number, number]>([
-  ['fenced', 60_000, 9000],
   ['deposed', 60_000, 50_000],
   ['switchover', 60_000, 50_000],
   ['switchover', 15_000, 10_000],

@@ -2,18 +2,13 @@ import type { ObservedState } from '../../state/observed-state.js';
 import { idle, type Order, type Step } from '../../state/orders.js';
 import { runningInfo } from '../../state/views.js';
 
-/**
- * How much longer than `downAfter` the pause of an isolated master lasts. The pause must last until the master has been
- * replaced, even if the agent dies. The margin includes 2.5 s for a Sentinel that still reaches the master.
- */
-const FENCE_MARGIN_MS = 6000;
 /** The part of the pod's termination grace period that is reserved for the server's shutdown. */
 const SHUTDOWN_RESERVE_MS = 10_000;
 /** How often the pause is renewed, and the Sentinels' blocked connections are closed. It is the lowest `downAfter`. */
 const PAUSE_RENEWAL_MS = 500;
 
-/** The reason for a pause: the master is isolated, a later ballot exists, or a replica must catch up. */
-export type PauseReason = 'fenced' | 'deposed' | 'switchover' | 'throttled';
+/** The reason for a pause: a later ballot exists, or a replica must catch up. */
+export type PauseReason = 'deposed' | 'switchover';
 
 export interface PauseMemory {
   /** Whether a pause may be in force. It survives a restart of the agent. */
@@ -33,7 +28,7 @@ export interface PauseMemory {
  *
  * | Condition | Action |
  * |---|---|
- * | The server is master, and is fenced, throttled, sealed or in a switchover | Pause writes. Every 500 ms, renew the pause and close the Sentinels' blocked connections |
+ * | The server is master, and is sealed or in a switchover | Pause writes. Every 500 ms, renew the pause and close the Sentinels' blocked connections |
  * | Otherwise | End the agent's own pause, because it would also block replication |
  */
 export function decidePause(
@@ -54,10 +49,7 @@ export function decidePause(
   const number = nextNumber();
   const next = { mayBePaused: true, pending: { number, pauses }, orderedAt: now };
   if (!pauses) return { ...idle(next, why), orders: [{ do: 'unpause', number }] };
-  const ms =
-    reason === 'fenced' || reason === 'throttled'
-      ? plan.downAfter + FENCE_MARGIN_MS
-      : Math.max(SHUTDOWN_RESERVE_MS, plan.grace - SHUTDOWN_RESERVE_MS);
+  const ms = Math.max(SHUTDOWN_RESERVE_MS, plan.grace - SHUTDOWN_RESERVE_MS);
   const drains = reason === 'switchover' && !memory.mayBePaused && !observed.isGatewayDown;
   const orders: Order[] = [{ do: 'pause', ms, drains, number }];
   if (memory.mayBePaused) orders.push({ do: 'free-sentinels' });
