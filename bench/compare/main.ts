@@ -18,7 +18,7 @@ import { ignoreSubscriptionTimeouts } from './clients/connect.js';
 import { measureIdle, measureThroughput } from './costs.js';
 import { appliesTo, FAULTS } from './faults.js';
 import { runWorkloads, type WorkloadSelection } from './ordinary/part.js';
-import { differencesIn, reasonFor, type WorkloadTrial, workloadPages, workloadTables } from './ordinary/table.js';
+import { differencesIn, reasonFor, verdictOf, type WorkloadTrial, workloadPages, workloadTables } from './ordinary/table.js';
 import { WORKLOADS } from './ordinary/workloads.js';
 import { addToRecord, type ComparisonTrial, conditionsNow, type ReportTrial, readRecord } from './record.js';
 import { type System, systemsOf } from './systems.js';
@@ -116,7 +116,7 @@ async function runOrdinaryDays(selection: WorkloadSelection, keep = false): Prom
     if (keep) addToRecord('ordinary-days', [trial]);
   });
   if (keep) updatePages();
-  console.log(workloadTables(trials));
+  console.log(`${workloadTables(trials)}\n\n${verdictOf(trials)}`);
   return (
     trials.some(({ system, error }) => PROFILES.includes(system) && error) ||
     differencesIn(trials).some((difference) => !reasonFor(difference))

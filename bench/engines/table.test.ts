@@ -8,6 +8,6 @@ it('the table of engine versions shows the recorded results', () => {
 
 it('the table distinguishes failed, refused and missing results', () => {
   const page = withEngineTable(read(PAGE), { 'redis 7.2.1': { date: 'today', contract: 'passed', cache: 'failed' } });
-  expect(page).toContain('| Redis 7.2.1 | passed | failed | not run | not run | **refused** | today |');
+  expect(page).toContain('| Redis 7.2.1 | passed | failed | not run | **refused** | today |');
   expect(page).toContain('| Valkey 9.1 | not run |');
 });

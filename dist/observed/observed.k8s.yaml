@@ -2219,7 +2219,7 @@ spec:
               The topology has no master, so all writes fail.
 
               1. Run `cdkrs status observed`. Usually, a majority of the servers or Sentinels is down. Repair their nodes.
-                 `strict` and `durable` also need a majority of the agents to reach each other on port 8381. A first start with volumes needs all pods.
+                 `durable` also needs a majority of the agents to reach each other on port 8381. A first start with volumes needs all pods.
               2. If the agents are waiting for your decision, see Manual promotion.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has no master
           expr: (sum by (namespace, topology) (max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"})) == 0) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
@@ -2439,8 +2439,8 @@ spec:
             description: "A connected replica lacks writes that are older than maxLag. The topology tolerates fewer failures until that replica has caught up. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ReplicaLagging'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
             runbook: |-
               A connected replica lacks writes that are older than `maxLag`. `cdkrs status` names the replica.
-              Check that replica's node for packet loss, a slow disk or CPU throttling. If all replicas lag, a failover loses the writes that they lack.
-              Flow control limits that loss.
+              Check that replica's node for packet loss, a slow disk or CPU throttling. If all replicas lag, `durable` slows its writers, and
+              in the other profiles a failover loses the writes that they lack. If the master's node has a slow link, reduce the writes until a replica is in sync, and run `cdkrs switchover observed`.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a master with a replica that lags
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ReplicaLagging"}) == 1
           for: 5m
@@ -2485,7 +2485,7 @@ spec:
               - `NoReplica`: no replica with a working disk is connected. See RedisSentinelReplicaOutOfSync and
                 RedisSentinelDiskFailed.
               - `TooFewSentinels`: too few Sentinels outside the master's pod reply. Start the missing pods.
-              - `TooFewAgents`: `strict` and `durable` also need a majority of the agents, with working disks. Start the missing pods, and allow TCP port 8381 between all pods.
+              - `TooFewAgents`: `durable` also needs a majority of the agents, with working disks. Start the missing pods, and allow TCP port 8381 between all pods.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a master that no other server could replace
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="FailoverImpossible"}) == 1
           for: 15m

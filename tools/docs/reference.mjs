@@ -45,7 +45,7 @@ function flattenInterfaces(project) {
   for (const type of project.getReflectionsByKind(ReflectionKind.Interface)) {
     // A pod spec's hundreds of Kubernetes fields are documented by Kubernetes.
     if (type.extendedTypes?.some(({ name }) => name === 'PlainManifest')) {
-      for (const member of type.children.filter(({ inheritedFrom }) => inheritedFrom)) project.removeReflection(member);
+      for (const member of type.children.filter((child) => child.inheritedFrom || !child.hasComment())) project.removeReflection(member);
     }
     type.extendedTypes = type.extendedBy = type.typeHierarchy = undefined;
     for (const member of type.children ?? []) member.inheritedFrom = member.overwrites = undefined;

@@ -66,7 +66,7 @@ export function workloadPages(trials: Trials, read: (page: string) => string): M
   return new Map(Object.entries(sections).map(([page, text]) => [page, filled(read(page), 'ordinary-days', text)]));
 }
 
-/** Returns the conditions of the trials, the worst figures of each workload and system, and the differences. */
+/** Returns the conditions of the trials, and the worst figures of each workload and system. */
 export function workloadTables(trials: Trials): string {
   if (trials.length === 0) return 'No workload has been run.';
   const systems = SYSTEMS.filter((name) => trials.some(({ system }) => system === name));
@@ -75,10 +75,11 @@ export function workloadTables(trials: Trials): string {
     ...systems.map((system) => cellOf(worstOf(trials, name, system))),
   ]);
   const table = markdownTable(['Workload', ...systems.map(titleOf)], rows).join('\n');
-  return [conditionsOf(trials), table, verdictOf(trials)].join('\n\n');
+  return [conditionsOf(trials), table].join('\n\n');
 }
 
-function verdictOf(trials: Trials): string {
+/** Returns the results that are worse than those of plain Sentinel, with their reasons. */
+export function verdictOf(trials: Trials): string {
   const differences = differencesIn(trials).map((difference) => {
     const { workload, profile, counts, pauses } = difference;
     const reason = reasonFor(difference) ?? '**This difference is not intended.**';

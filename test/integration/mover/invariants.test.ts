@@ -87,7 +87,7 @@ test(
     const second = await new RunningMover(c, topologySide('source', b)).until('following');
     expect(await podOf(b).ask('APPEND', 'key', 'b')).toBe(2);
     expect(await podOf(b).ask('ACL', 'USERS')).toEqual([
-      ...['agent', 'agent:local', 'cli:admin', 'default', 'diagnostics', 'exporter', 'mover'],
+      ...['agent', 'agent:local', 'cli:admin', 'default', 'diagnostics', 'exporter', 'gateway', 'mover'],
       ...Array(4).fill(expect.stringMatching(/^replica:epoch-/)),
       ...['replication', 'sentinel', 'verification'],
     ]);

@@ -41,8 +41,11 @@ it('fails over immediately after a kill and switches over before a planned stop,
   expect(masterTerms(writer.acks)).toEqual([first, second, third]);
 });
 
-it('never lets a master that restarts empty wipe its replicas', { tags: 'quick' }, async () => {
-  const { rehearsal, master } = await healthyRehearsal();
+it.for([
+  ['DURABLE', 'needs a report from every other server'],
+  ['ASYNC', 'a volume is new'],
+] as const)('never lets a master that restarts empty wipe its replicas in %s', { tags: 'quick' }, async ([profile, wait]) => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile[profile] });
   await fill(rehearsal, master);
   await rehearsal.crashPod(master);
   rehearsal.loseVolume(master);
@@ -59,7 +62,7 @@ it('never lets a master that restarts empty wipe its replicas', { tags: 'quick' 
   await rehearsal.crashPod(heir);
   rehearsal.start([fresh, heir]);
   // The lost volume may have helped to elect the missing server, so the last master waits for that server.
-  await rehearsal.until(() => rehearsal.log(heir, 'agent').includes('a volume is new'), 'the election does not wait');
+  await rehearsal.until(() => rehearsal.log(profile === 'ASYNC' ? heir : fresh, 'agent').includes(wait), 'the election does not wait');
   rehearsal.start([other]);
   expect(await rehearsal.healthy()).toBe(heir);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);

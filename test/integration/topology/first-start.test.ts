@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { httpGet, timesLogged, untilLogged } from './support/agent.js';
 import { epochOf } from './support/master-terms.js';
 import { rehearsed } from './support/rehearsed.js';
 
 it('makes the first server master in any start order, once a majority of the Sentinels replies', async () => {
-  const rehearsal = await rehearsed();
+  const rehearsal = await rehearsed({ profile: Profile.ASYNC });
   rehearsal.container('cache-2', 'sentinel').hold();
   rehearsal.start(['cache-2', 'cache-1']);
   await untilLogged(rehearsal, 'waiting 1 of 3 Sentinels reply, and 2 are required', ['cache-1', 'cache-2']);
@@ -20,7 +21,7 @@ it('makes the first server master in any start order, once a majority of the Sen
 it('starts no server without a Sentinel majority or without the first server, and logs what it waits for', {
   tags: 'long',
 }, async () => {
-  const rehearsal = await rehearsed();
+  const rehearsal = await rehearsed({ profile: Profile.ASYNC });
   const roles = () => Promise.all(['cache-1', 'cache-2'].map((pod) => rehearsal.view.role(pod)));
   for (const pod of ['cache-1', 'cache-2']) rehearsal.container(pod, 'sentinel').hold();
   rehearsal.start(['cache-1', 'cache-2']);

@@ -38,7 +38,6 @@ test('client prints an environment file, with the other requirements as comments
     stdout,
   ).toBe(`# mount key 'password' of the Secret production-auth as the file /etc/redis-sentinel/production/password
 # label the pods cdk8s-redis-sentinel/client-production: "true"
-# after a write that must not be lost: WAIT 1
 CACHE_SENTINELS=production-0:26379,production-1:26379,production-2:26379
 CACHE_MASTER_NAME=mymaster
 CACHE_PASSWORD_FILE=/etc/redis-sentinel/production/password

@@ -12,6 +12,7 @@ import { withAlertTable } from '../../../../tools/docs/alerts.js';
 import { anchorsOf, read } from '../../../repository/docs/support/pages.js';
 import { observedState } from '../../../support/agent/observed-state.js';
 import { WORKLOAD } from '../../../support/agent/workload.js';
+import { read } from '../../../repository/docs/support/pages.js';
 import { synth } from '../synth.js';
 import { alertsOf, dashboardOf, dashboardQueries, MONITORED, metricsIn } from './support/monitored-topology.js';
 
@@ -46,8 +47,17 @@ function ofAgent(): string[] {
   return [...metrics(input).matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name ?? '');
 }
 
+/** Returns the names of the relay's metrics. It reads the source, because a relay starts only beside a server. */
+function ofRelay(): string[] {
+  const source = ['start', 'report'].map((file) => read(`src/programs/gateway/relay/${file}.ts`)).join();
+  const names = [...source.matchAll(/'(relay_\w+)'/g)].map(([, name]) => `redis_sentinel_gateway_${name}`);
+  return names.flatMap((name) => (name.endsWith('_seconds') ? [name, `${name}_bucket`, `${name}_count`] : name));
+}
+
 const KNOWN = new Set([
+  'up',
   ...ofAgent(),
+  ...ofRelay(),
   ...(archiveMetrics({}).match(/^\w+/gm) ?? []),
   ...['redis_exporter', 'haproxy', 'kube-state-metrics'].flatMap((program) => recorded(program)),
 ]);
@@ -180,10 +190,10 @@ describe('the PrometheusRule', () => {
   });
 
   it.each([
-    [30, 3, '2m', '1m30s', '5m', '15m'],
-    [15, 3, '2m', '1m', '5m', '15m'],
+    [30, 3, '2m', '2m', '5m', '15m'],
+    [15, 3, '2m', '2m', '5m', '15m'],
     [120, 3, '6m30s', '6m', '6m', '15m'],
-    [30, 60, '3m30s', '1m30s', '5m', '15m'],
+    [30, 60, '3m30s', '2m', '5m', '15m'],
   ])('waits for at least three scrapes: interval %s s, downAfter %s s', (interval, downAfter, ...times) => {
     const props: RedisSentinelProps = {
       ...MONITORED,
@@ -219,11 +229,11 @@ describe('the dashboard', () => {
     }
   });
 
-  it('uses only agent metrics if there is no exporter', () => {
+  it('uses only the agents\' and gateways\' metrics if there is no exporter', () => {
     const props: RedisSentinelProps = { ...MONITORED, backup: undefined, metrics: { dashboard: true } };
     const names = dashboardQueries(props).flatMap(metricsIn);
     expect(names.length).toBeGreaterThan(15);
-    expect(names.filter((name) => !name.startsWith('redis_sentinel_agent_'))).toEqual([]);
+    expect(names.filter((name) => !/^redis_sentinel_(agent|gateway)_/.test(name))).toEqual([]);
   });
 
   it('shows every metric of the mover during a migration', () => {

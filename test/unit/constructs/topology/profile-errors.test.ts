@@ -48,5 +48,5 @@ test.each([
 });
 
 test('the error for an unknown profile lists the profiles', () => {
-  expect(errorsOf({ profile: 'default' })).toEqual([expect.stringMatching(/must be durable, async, .*cache, got/)]);
+  expect(errorsOf({ profile: 'default' })).toEqual([expect.stringMatching(/must be durable, async or cache, got/)]);
 });

@@ -60,5 +60,5 @@ export function dashboardOf(props: RedisSentinelProps = MONITORED): PlainObject 
 
 /** Returns the metric names in a PromQL expression. */
 export function metricsIn(expr: string): string[] {
-  return [...expr.replace(/"[^"]*"/g, '""').matchAll(/\b(redis|haproxy|kube)_\w+/g)].map(([name]) => name);
+  return [...expr.replace(/"[^"]*"/g, '""').matchAll(/\b((redis|haproxy|kube)_\w+|up(?=\{))/g)].map(([name]) => name);
 }

@@ -25,7 +25,7 @@ export const WRITE_SAFETY: readonly Refusal[] = [
     path: ['writeSafety', 'minReplicasToWrite'],
     message: /got -1/,
   },
-  ...[Profile.DURABLE, Profile.ASYNC, Profile.CACHE].map((profile) => ({
+  ...[Profile.ASYNC, Profile.CACHE].map((profile) => ({
     fault: `detectNodeLoss in the ${profile.values.name} profile`,
     props: { profile, failover: { detectNodeLoss: true } },
     path: ['failover', 'detectNodeLoss'],

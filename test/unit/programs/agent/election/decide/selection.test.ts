@@ -195,7 +195,7 @@ it("an operator can choose the last master's snapshot instead of a running serve
   expect(outcomeOf(false, { promised, agents: { 0: {} }, servers, isForced: true })).toBe('forces 1');
 });
 
-describe.each([true, false])("with durable: %s, the last master's snapshot", (isDurable) => {
+describe("the last master's snapshot", () => {
   it.each<[string, number | undefined, Position, number]>([
     ['loses to a replica that has not connected yet', 10, streamAt(4, 20, { maxEpoch: 5 }), 1],
     ['loses to a replica whose agent has missed the failover', 10, streamAt(4, 20), 1],
@@ -205,7 +205,7 @@ describe.each([true, false])("with durable: %s, the last master's snapshot", (is
   ])('%s', (_, estimate, running, winner) => {
     const snapshot = { ...MASTER_SNAPSHOT, estimate };
     const election = { promised: [snapshot, running, WIPED], plan: { syncsWrites: false } };
-    expect(outcomeOf(isDurable, election)).toBe(`guesses ${winner}`);
+    expect(outcomeOf(false, election)).toBe(`guesses ${winner}`);
   });
 });
 
@@ -326,9 +326,9 @@ describe.each([true, false])('with durable: %s, an election', (isDurable) => {
     ],
     ['waits only 2 s for it', { promised: [LIVE_MASTER, AHEAD], agents: { 2: {} }, afterMs: 2000 }, 'proves 0'],
     [
-      'waits for the last master after a full outage',
+      'waits for the last master after a full outage, unless it has a proof',
       { promised: [NONE, SHORT_FILE, LONG_FILE], afterMs: 29_999 },
-      'server 0, is not back',
+      isDurable ? 'proves 2' : 'server 0, is not back',
     ],
     ['abandons that master after 30 s', { promised: [NONE, SHORT_FILE, LONG_FILE], afterMs: 30_000 }, 'proves 2'],
     [
@@ -380,23 +380,6 @@ describe.each([true, false])('with durable: %s, an election', (isDurable) => {
     ],
   ])('%s', (_, election, outcome) => {
     expect(outcomeOf(isDurable, election)).toContain(outcome);
-  });
-
-  it('waits if all files have lost their marks, and prefers an intact file to those', () => {
-    const unmarked = (estimate: number) => ({ epoch: 1, maxEpoch: 1, ...SHORTENED, estimate });
-    const choose = (...promised: Position[]) =>
-      outcomeOf(isDurable, { promised, plan: { syncsWrites: false }, ...LATE });
-    expect(choose(unmarked(20), unmarked(30), unmarked(10))).toContain('have lost their ends');
-    expect(choose(unmarked(20), unmarked(30), fileAt(1, 10))).toBe('guesses 2');
-  });
-
-  it('waits if a damaged snapshot is newer than every readable one', () => {
-    const snapshot = (estimate: number) => ({ epoch: 1, maxEpoch: 5, mayHaveLostWrites: true, estimate });
-    const choose = (...promised: Position[]) =>
-      outcomeOf(isDurable, { promised, plan: { syncsWrites: false }, ...LATE });
-    const damaged = { ...snapshot(30), ...UNREADABLE };
-    expect(choose(damaged, snapshot(10), snapshot(30))).toBe('guesses 2');
-    expect(choose(damaged, snapshot(10), snapshot(20))).toContain('server 0 cannot be read');
   });
 
   it.each<[string, Election['promised']]>([
@@ -498,4 +481,23 @@ it('an empty server is not promoted by force while another has unreadable files'
   const report = (ordinal: number, position: Position) => reportOf(ordinal, recordOf(5, 0), { position });
   expect(whyNotForce(report(1, WIPED), [report(0, WIPED)], true)).toBeUndefined();
   expect(whyNotForce(report(1, WIPED), [report(0, UNREADABLE)], true)).toContain('server 0');
+});
+
+describe('an election without synchronous fsync', () => {
+  it('waits if all files have lost their marks, and prefers an intact file to those', () => {
+    const unmarked = (estimate: number) => ({ epoch: 1, maxEpoch: 1, ...SHORTENED, estimate });
+    const choose = (...promised: Position[]) =>
+      outcomeOf(false, { promised, plan: { syncsWrites: false }, ...LATE });
+    expect(choose(unmarked(20), unmarked(30), unmarked(10))).toContain('have lost their ends');
+    expect(choose(unmarked(20), unmarked(30), fileAt(1, 10))).toBe('guesses 2');
+  });
+
+  it('waits if a damaged snapshot is newer than every readable one', () => {
+    const snapshot = (estimate: number) => ({ epoch: 1, maxEpoch: 5, mayHaveLostWrites: true, estimate });
+    const choose = (...promised: Position[]) =>
+      outcomeOf(false, { promised, plan: { syncsWrites: false }, ...LATE });
+    const damaged = { ...snapshot(30), ...UNREADABLE };
+    expect(choose(damaged, snapshot(10), snapshot(30))).toBe('guesses 2');
+    expect(choose(damaged, snapshot(10), snapshot(20))).toContain('server 0 cannot be read');
+  });
 });

@@ -125,14 +125,15 @@ describe('an elected master', () => {
   }
 
   function withJoinedReplica(): Scene {
-    const scene = new Scene();
+    const scene = new Scene({ isDurable: false });
     scene.reports.set(1, reportOf(1, recordOf(6, 0)));
     return scene;
   }
 
   it.each([
     ['by its own agent once a replica has joined', withJoinedReplica(), 0, 5],
-    ['after 50 ms if no replica has joined', new Scene(), 50, 60],
+    ['after 50 ms if no replica has joined', new Scene({ isDurable: false }), 50, 60],
+    ['at once in durable', new Scene(), 0, 5],
     ["by a replica's agent if the master's agent has failed to", new Scene({ me: 's1' }), 500, 1100],
   ])('is announced %s', (_, scene, earliest, latest) => {
     const { given } = announcing(scene).run(5000);
