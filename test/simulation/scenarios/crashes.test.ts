@@ -100,6 +100,8 @@ describe.each(PROFILES)('profile %s', (profile) => {
   ])('deleting the pod of %s while another server is away does not stop the writes', (_, deleted) => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
+      // The model's random stalls of a gateway would stop the writes too.
+      topology.world.stallsGateways = false;
       topology.delete(1, 12_000);
       topology.run(4000);
       topology.delete(deleted, 8000);
@@ -140,14 +142,15 @@ describe.each(PROFILES)('profile %s', (profile) => {
 describe('profile durable', () => {
   const profile = 'durable';
 
-  it('a hung master is killed after max-lag, and no confirmed write is lost', () => {
+  it('a hung master is replaced after down-after, and no confirmed write is lost', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
+      topology.world.stallsGateways = false;
       topology.hang(0, 20_000);
-      const { maxLag } = topology.world.engine;
-      expect(topology.writesResume(maxLag + 1500), topology.lines.join('\n')).toBeLessThan(maxLag + 1500);
+      topology.run(100);
+      const limit = topology.world.engine.downAfter + 2000;
+      expect(topology.writesResume(limit), topology.lines.join('\n')).toBeLessThan(limit);
       topology.run(25_000);
-      expect(topology.logged('server-killed', 'agent-0')).toBe(1);
       expect(topology.failovers).toBe(1);
       expect(topology.violations).toEqual([]);
       expect(topology.lost.confirmed).toBe(0);
@@ -166,7 +169,7 @@ describe('profile durable', () => {
     }
   });
 
-  it('a temporarily isolated master accepts no write after the new master has, and no confirmed write is lost', () => {
+  it('a temporarily isolated master is replaced once, and no confirmed write is lost', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.isolate(0, 6000);

@@ -26,23 +26,23 @@ function restartAll(topology: SimulatedTopology): void {
 /**
  * Kills the master permanently and restarts the replicas while their AOF rewrites after a full sync are still running.
  */
-function endedTooSoon(seed: number, profile: 'durable' | 'async'): SimulatedTopology {
+function endedTooSoon(seed: number, profile: 'durable' | 'async') {
   const topology = healthy(seed, profile);
   restartAll(topology);
   topology.run(2000);
-  topology.killPod(0);
-  for (const ordinal of [1, 2]) topology.killPod(ordinal, 1000);
-  return topology;
+  const master = topology.master?.ordinal ?? 0;
+  for (const ordinal of [0, 1, 2]) topology.killPod(ordinal, ordinal === master ? undefined : 1000);
+  return { topology, master };
 }
 
 describe('between a full sync and the end of the AOF rewrite', () => {
   it('durable does not automatically promote a replica of a permanently lost master', () => {
     for (const seed of SEEDS) {
-      const topology = endedTooSoon(seed, 'durable');
+      const { topology, master } = endedTooSoon(seed, 'durable');
       topology.run(60_000);
       expect(topology.master, topology.lines.join('\n')).toBeUndefined();
       // When the master returns, no confirmed write is missing.
-      topology.pod(0).create();
+      topology.pod(master).create();
       topology.becomesHealthy(120_000);
       expect(topology.lost.confirmed, topology.lines.join('\n')).toBe(0);
       expect(topology.violations).toEqual([]);
@@ -51,8 +51,8 @@ describe('between a full sync and the end of the AOF rewrite', () => {
 
   it('async promotes a replica of a permanently lost master', () => {
     for (const seed of SEEDS) {
-      const topology = endedTooSoon(seed, 'async');
-      topology.becomesHealthy(120_000, [0]);
+      const { topology, master } = endedTooSoon(seed, 'async');
+      topology.becomesHealthy(120_000, [master]);
     }
   });
 

@@ -430,5 +430,6 @@ it('every alert has a test case', () => {
   expect(alertsOf().map(({ alert }) => alert)).toEqual(
     expect.arrayContaining([...tried].map((name) => `RedisSentinel${name}`)),
   );
-  expect(tried.size).toBe(alertsOf().length);
+  // gateway-alerts.test.ts has the cases of these two.
+  expect(tried.size + ['GatewayDown', 'RelayCannotConfirm'].length).toBe(alertsOf().length);
 });

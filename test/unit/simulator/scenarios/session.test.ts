@@ -40,6 +40,9 @@ describe('a session', () => {
   it('reproduces a schedule of npm run simulate, event by event', () => {
     const lines: string[] = [];
     const { virtualMs } = runSeed(42, { severity: 'many', listener: (at, note) => lines.push(line(at, note)) });
+    // A session leaves it to the user to bring back the pods that a fault has stopped for good.
+    const returnsAt = lines.findIndex((text) => text.endsWith('the lost pods return'));
+    if (returnsAt >= 0) lines.length = returnsAt;
     expect(
       new InteractiveSession({ ...DEFAULT_URL_STATE, profile: undefined, seed: 42, test: 'many', time: virtualMs })
         .lines,
