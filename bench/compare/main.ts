@@ -18,7 +18,14 @@ import { ignoreSubscriptionTimeouts } from './clients/connect.js';
 import { measureIdle, measureThroughput } from './costs.js';
 import { appliesTo, FAULTS } from './faults.js';
 import { runWorkloads, type WorkloadSelection } from './ordinary/part.js';
-import { differencesIn, reasonFor, verdictOf, type WorkloadTrial, workloadPages, workloadTables } from './ordinary/table.js';
+import {
+  differencesIn,
+  reasonFor,
+  verdictOf,
+  type WorkloadTrial,
+  workloadPages,
+  workloadTables,
+} from './ordinary/table.js';
 import { WORKLOADS } from './ordinary/workloads.js';
 import { addToRecord, type ComparisonTrial, conditionsNow, type ReportTrial, readRecord } from './record.js';
 import { type System, systemsOf } from './systems.js';

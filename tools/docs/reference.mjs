@@ -44,8 +44,9 @@ function withoutRepeats(page) {
 function flattenInterfaces(project) {
   for (const type of project.getReflectionsByKind(ReflectionKind.Interface)) {
     // A pod spec's hundreds of Kubernetes fields are documented by Kubernetes.
-    if (type.comment?.summary.some(({ text }) => text.includes('with all fields of Kubernetes'))) {
-      for (const member of type.children.filter((child) => !child.hasComment())) project.removeReflection(member);
+    if (type.extendedTypes?.some(({ name }) => name === 'PlainManifest')) {
+      for (const member of type.children.filter((child) => child.inheritedFrom)) project.removeReflection(member);
+      for (const group of type.groups) group.children = group.children.filter((child) => !child.inheritedFrom);
     }
     type.extendedTypes = type.extendedBy = type.typeHierarchy = undefined;
     for (const member of type.children ?? []) member.inheritedFrom = member.overwrites = undefined;

@@ -44,29 +44,36 @@ it('fails over immediately after a kill and switches over before a planned stop,
 it.for([
   ['DURABLE', 'needs a report from every other server'],
   ['ASYNC', 'a volume is new'],
-] as const)('never lets a master that restarts empty wipe its replicas in %s', { tags: 'quick' }, async ([profile, wait]) => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile[profile] });
-  await fill(rehearsal, master);
-  await rehearsal.crashPod(master);
-  rehearsal.loseVolume(master);
-  rehearsal.start([master]);
-  const heir = await rehearsal.masterOtherThan(master);
-  expect(await rehearsal.healthy()).toBe(heir);
-  expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
+] as const)(
+  'never lets a master that restarts empty wipe its replicas in %s',
+  { tags: 'quick' },
+  async ([profile, wait]) => {
+    const { rehearsal, master } = await healthyRehearsal({ profile: Profile[profile] });
+    await fill(rehearsal, master);
+    await rehearsal.crashPod(master);
+    rehearsal.loseVolume(master);
+    rehearsal.start([master]);
+    const heir = await rehearsal.masterOtherThan(master);
+    expect(await rehearsal.healthy()).toBe(heir);
+    expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 
-  // A replica that has never synced is not promoted either. The last master returns instead.
-  const [fresh, other] = rehearsal.servers.filter((pod) => pod !== heir) as [string, string];
-  await rehearsal.crashPod(other);
-  await rehearsal.crashPod(fresh);
-  rehearsal.loseVolume(fresh);
-  await rehearsal.crashPod(heir);
-  rehearsal.start([fresh, heir]);
-  // The lost volume may have helped to elect the missing server, so the last master waits for that server.
-  await rehearsal.until(() => rehearsal.log(profile === 'ASYNC' ? heir : fresh, 'agent').includes(wait), 'the election does not wait');
-  rehearsal.start([other]);
-  expect(await rehearsal.healthy()).toBe(heir);
-  expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
-});
+    // A replica that has never synced is not promoted either. The last master returns instead.
+    const [fresh, other] = rehearsal.servers.filter((pod) => pod !== heir) as [string, string];
+    await rehearsal.crashPod(other);
+    await rehearsal.crashPod(fresh);
+    rehearsal.loseVolume(fresh);
+    await rehearsal.crashPod(heir);
+    rehearsal.start([fresh, heir]);
+    // The lost volume may have helped to elect the missing server, so the last master waits for that server.
+    await rehearsal.until(
+      () => rehearsal.log(profile === 'ASYNC' ? heir : fresh, 'agent').includes(wait),
+      'the election does not wait',
+    );
+    rehearsal.start([other]);
+    expect(await rehearsal.healthy()).toBe(heir);
+    expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
+  },
+);
 
 it('never lets a master without persistence wipe its replicas, and restarts a cache empty after all pods are lost', {
   tags: 'long',

@@ -12,7 +12,6 @@ import { withAlertTable } from '../../../../tools/docs/alerts.js';
 import { anchorsOf, read } from '../../../repository/docs/support/pages.js';
 import { observedState } from '../../../support/agent/observed-state.js';
 import { WORKLOAD } from '../../../support/agent/workload.js';
-import { read } from '../../../repository/docs/support/pages.js';
 import { synth } from '../synth.js';
 import { alertsOf, dashboardOf, dashboardQueries, MONITORED, metricsIn } from './support/monitored-topology.js';
 
@@ -229,7 +228,7 @@ describe('the dashboard', () => {
     }
   });
 
-  it('uses only the agents\' and gateways\' metrics if there is no exporter', () => {
+  it("uses only the agents' and gateways' metrics if there is no exporter", () => {
     const props: RedisSentinelProps = { ...MONITORED, backup: undefined, metrics: { dashboard: true } };
     const names = dashboardQueries(props).flatMap(metricsIn);
     expect(names.length).toBeGreaterThan(15);

@@ -486,16 +486,14 @@ it('an empty server is not promoted by force while another has unreadable files'
 describe('an election without synchronous fsync', () => {
   it('waits if all files have lost their marks, and prefers an intact file to those', () => {
     const unmarked = (estimate: number) => ({ epoch: 1, maxEpoch: 1, ...SHORTENED, estimate });
-    const choose = (...promised: Position[]) =>
-      outcomeOf(false, { promised, plan: { syncsWrites: false }, ...LATE });
+    const choose = (...promised: Position[]) => outcomeOf(false, { promised, plan: { syncsWrites: false }, ...LATE });
     expect(choose(unmarked(20), unmarked(30), unmarked(10))).toContain('have lost their ends');
     expect(choose(unmarked(20), unmarked(30), fileAt(1, 10))).toBe('guesses 2');
   });
 
   it('waits if a damaged snapshot is newer than every readable one', () => {
     const snapshot = (estimate: number) => ({ epoch: 1, maxEpoch: 5, mayHaveLostWrites: true, estimate });
-    const choose = (...promised: Position[]) =>
-      outcomeOf(false, { promised, plan: { syncsWrites: false }, ...LATE });
+    const choose = (...promised: Position[]) => outcomeOf(false, { promised, plan: { syncsWrites: false }, ...LATE });
     const damaged = { ...snapshot(30), ...UNREADABLE };
     expect(choose(damaged, snapshot(10), snapshot(30))).toBe('guesses 2');
     expect(choose(damaged, snapshot(10), snapshot(20))).toContain('server 0 cannot be read');
