@@ -48,6 +48,7 @@ describe.each(PROGRAMS)('$name', (program) => {
     const nodes = await startCluster(program);
     const command = example('docs/scaling.md', 'cluster import', {
       'redis-cli': cliOf(program),
+      importer: 'default',
       'NEW-CLUSTER:6379': `127.0.0.1:${nodes[0]?.port}`,
       'production-0:6379': `127.0.0.1:${source.port}`,
     });

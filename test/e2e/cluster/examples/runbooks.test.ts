@@ -9,7 +9,13 @@ import { Shell } from '../support/documented.js';
 import type { KubeObject } from '../support/objects.js';
 import { diagnose, inPod, prepare, startRedis } from './support.js';
 
-const FILE = 'name: production\nprofile: durable\nmemory: 256Mi\n';
+const FILE = `name: production
+memory: 256Mi
+auth:
+  secret: { name: production-auth }
+  defaultUser: used
+  users: [{ name: importer, keys: ['*'], commands: ['+@all'] }]
+`;
 /** Pauses the server first, because it would overwrite the damage with its next write or when it shuts down. */
 const PAUSE_SERVER = 'server=$(grep -lx redis-server /proc/[0-9]*/comm | cut -d/ -f3); kill -STOP $server';
 /** The delay lets the script exit before its container does. */
@@ -69,7 +75,7 @@ it('the data is imported into a Redis Cluster', async () => {
   await shell.must(inPod('sharded', 'redis-cli -e CLUSTER ADDSLOTSRANGE 0 16383'));
   await shell.until(inPod('sharded', 'redis-cli -h sharded CLUSTER INFO'), /cluster_state:ok/);
   const copy = example('docs/scaling.md', '--cluster import', { 'NEW-CLUSTER': 'sharded' });
-  await shell.must(`echo ${PASSWORD} | ${inPod('sharded', copy, '-i')}`);
+  await shell.must(`echo ${PASSWORD}-of-importer | ${inPod('sharded', copy, '-i')}`);
   expect(await shell.must(inPod('sharded', 'redis-cli GET kept'))).toBe('yes\n');
   expect(await cli('-- GET kept')).toBe('yes\n');
   await shell.must('kubectl delete deployment/sharded networkpolicy/allow-all');
