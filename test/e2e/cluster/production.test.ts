@@ -6,7 +6,6 @@ import { withDiagnostics } from './support/diagnostics.js';
 import { canControlNodes, root, within } from './support/environment.js';
 import {
   ALL_PODS_DELETED,
-  LOST_IN_FLIGHT,
   type MasterFault,
   NODE_CRASH,
   nodeOf,
@@ -58,13 +57,12 @@ describe('dist/production', { sequential: true }, () => {
       expect(verified).toBeLessThanOrEqual(START_LIMIT);
     }));
 
-  it('recovers from a killed master within 0.6 s, and loses only unconfirmed in-flight writes', () =>
+  it('recovers from a killed master within 0.6 s, and loses no write', () =>
     withDiagnostics([production], async () => {
       const limit = within(600);
-      const { report, lostEach } = await underLoad(production, SIGKILL, { times: TIMES, limit });
+      const { report } = await underLoad(production, SIGKILL, { times: TIMES, limit });
       expect(report.confirmed).toBeGreaterThan(0);
-      expect(report.lostConfirmed).toEqual([]);
-      expect(Math.max(...lostEach)).toBeLessThanOrEqual(LOST_IN_FLIGHT);
+      expect(report.lost).toEqual([]);
       expect(median(outages(report))).toBeLessThanOrEqual(limit);
     }));
 
@@ -97,7 +95,7 @@ describe('dist/production', { sequential: true }, () => {
   );
 
   it.skipIf(!canControlNodes)(
-    "recovers within down-after + 1.5 s with every confirmed write when the master's node loses power (FAULTS)",
+    "recovers within down-after + 1.5 s with every write when the master's node loses power (FAULTS)",
     () =>
       withDiagnostics([production], async () => {
         const limit = within(manifest.downAfter + 1500);
@@ -113,7 +111,7 @@ describe('dist/production', { sequential: true }, () => {
         };
         const fault = new SidecarFault(crash, 15, true);
         const { report } = await underLoad(production, fault, { limit, patience: 180 });
-        expect(report.lostConfirmed).toEqual([]);
+        expect(report.lost).toEqual([]);
         expect(outages(report)[0]).toBeLessThanOrEqual(limit);
         expect(fault.longest[0]).toBeLessThanOrEqual(within(manifest.downAfter + 1200));
         // The node was still down when `status` ran.
@@ -125,15 +123,11 @@ describe('dist/production', { sequential: true }, () => {
       }),
   );
 
-  it('restores its last master and every acknowledged write when all its pods are deleted at once', () =>
+  // Any server can become master, because the first pod that can serve wins among equal copies.
+  it('keeps every acknowledged write when all its pods are deleted at once', () =>
     withDiagnostics([production], async () => {
-      // A topology without state would choose the first server, so the master must be another one.
-      const first = manifest.serverNames[0] as string;
-      const { master } = await production.healthy(60);
-      if (master === first) await production.kubectl.run(['delete', 'pod', first], { timeout: 90_000 });
-      const { report, masters } = await underLoad(production, ALL_PODS_DELETED, { patience: 180 });
-      expect(masters[0]).not.toBe(first);
-      expect(masters[1]).toBe(masters[0]);
+      const { report } = await underLoad(production, ALL_PODS_DELETED, { patience: 180 });
+      expect(report.confirmed).toBeGreaterThan(0);
       expect(report.lost).toEqual([]);
     }));
 });
