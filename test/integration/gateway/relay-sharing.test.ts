@@ -234,7 +234,9 @@ describe('a shared connection', () => {
     await master.ask('CLIENT', 'KILL', 'ID', lookups);
     await until(async () => expect(await sharedIds()).toEqual([]));
     const log = ((await master.ask('ACL', 'LOG')) as unknown[][]).flat();
-    expect([log[1], log[7], unexpected]).toEqual([1, 'aUTH', []]);
+    expect([log[7], unexpected]).toEqual(['aUTH', []]);
+    // Lookups and updates log in separately, and each can try again if a tick comes before its clients' next commands.
+    expect(log[1]).toBeLessThanOrEqual(4);
   });
 
   it("does not let the server's idle timeout close a busy client", { tags: 'long' }, async () => {
