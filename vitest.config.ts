@@ -101,12 +101,11 @@ class SlowestFirst extends BaseSequencer {
   }
 }
 
-/** Projects and later runs share the transformed modules. The key is their content, also for the bundled programs. */
-const CACHED = { experimental: { fsModuleCache: true } };
-
 /** Defines a Vitest project. Projects with a lower `groupOrder` finish before those with a higher one start. */
 function project(name: string, groupOrder: number, options: ProjectOptions): TestProjectInlineConfiguration {
-  return { plugins: [viteAssets()], test: { name, sequence: { groupOrder }, ...CACHED, ...options } };
+  // Projects and later runs share the transformed modules. The key is their content, also for the bundled programs.
+  const test = { name, sequence: { groupOrder }, fsModuleCache: true, ...options };
+  return { extends: false, plugins: [viteAssets()], test };
 }
 
 /** Returns the test files that have no test in any of `tiers`. */

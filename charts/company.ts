@@ -16,7 +16,7 @@ const APPROVED: ApprovedImages = {
   nodeDigest: `sha256:${'2'.repeat(64)}`,
 };
 const REDIS_VERSION = '8.2.10';
-const NODE_IMAGE = 'docker.io/library/node:24.24.0-slim';
+const NODE_IMAGE = 'docker.io/library/node:26.15.1-slim';
 
 /** The props that application teams may set. */
 export interface CompanyRedisProps extends Omit<RedisSentinelProps, 'registry' | 'engine' | 'podTemplate'> {

@@ -46,9 +46,7 @@ main() {
   fi
   if [ "$scope" = without-conda ]; then
     need_packages redis-server valkey-server ca-certificates
-    # Go downloads the toolchain that a module needs, but Debian 12's default version is too old for that.
-    if is_debian_12; then go=golang-1.23-go; else go=golang-go; fi
-    have go || need_packages "$go"
+    have go || say "go is missing: install Go 1.27, or the build of rclone fails"
     return
   fi
   need busybox busybox busybox || say "busybox is missing: its tests fail; install the package busybox"
@@ -178,20 +176,16 @@ apt_install() {
   can_be_root || return 0
   # Always update the package index. An old index may list a version that the mirror no longer has.
   as_root apt-get -qq update >&2 || true
-  case "$scope $1" in 'all valkey-server' | 'without-conda valkey-server' | *golang-1.23-go) add_backports ;; esac
+  case "$scope $1" in 'all valkey-server' | 'without-conda valkey-server') add_backports ;; esac
   with_no_services as_root env DEBIAN_FRONTEND=noninteractive \
     apt-get -qq install -y --no-install-recommends "$1" >&2 || true
   # Also prevent the service from starting at boot.
   if have systemctl; then as_root systemctl --quiet disable "$1" >/dev/null 2>&1 || true; fi
 }
 
-is_debian_12() {
-  grep -qs '^VERSION_CODENAME=bookworm$' /etc/os-release
-}
-
-# Debian 12 has Valkey and a recent Go only in its backports.
+# Debian 12 has Valkey only in its backports.
 add_backports() {
-  is_debian_12 || return 0
+  grep -qs '^VERSION_CODENAME=bookworm$' /etc/os-release || return 0
   mirror=$(debian_mirror)
   [ -n "$mirror" ] || return 0
   sources=/etc/apt/sources.list.d/redis-sentinel-backports.sources

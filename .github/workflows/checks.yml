@@ -70,22 +70,6 @@ jobs:
           path: ${{ runner.temp }}/results
           overwrite: true
 
-  # The other jobs use the oldest supported version of Node.js.
-  quick-on-newest-lts:
-    needs: list
-    if: contains(fromJSON(needs.list.outputs.parts), 'quick')
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-          fetch-depth: 0
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with:
-          node-version: lts/*
-      - run: npm run check -- quick
-
   smoke-on-arm:
     if: github.event_name == 'schedule' || inputs.checks == 'release'
     # This runner has no conda client, so the checks use its own kubectl and kind.

@@ -78,7 +78,7 @@ jobs:
           artifact-ids: ${{ needs.build.outputs.artifact }}
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24 # Includes a version of npm that supports trusted publishing.
+          node-version: 26 # Includes a version of npm that supports trusted publishing.
           package-manager-cache: false
       - run: npm publish "./cdk8s-redis-sentinel-${GITHUB_REF_NAME#v}.tgz" --provenance --access public
 

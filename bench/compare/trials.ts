@@ -23,7 +23,7 @@ export async function runTrials(
   count: number,
   report: ReportTrial,
 ): Promise<void> {
-  for (let done = 0; done < count; ) {
+  for (let done = 0; done < count;) {
     const rehearsal = await Rehearsal.create(system.objects);
     const machines = fault.needs && new Machines(rehearsal);
     const clients = new Clients(rehearsal.endpoints);

@@ -367,7 +367,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application-internal-auth-08088a48
+  name: application-internal-auth-58d575cb
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -405,7 +405,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"application","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"application"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -696,13 +696,13 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-299e6cf1
-      ConfigMap/application-agent-afdadd9f
-      ConfigMap/application-agent-f774d51c
+      ConfigMap/application-agent-edd0a659
+      ConfigMap/application-agent-c32c59f5
+      ConfigMap/application-agent-f33c3689
       ConfigMap/application-config-2634f80a
       ConfigMap/application-gateway-af09c703
       ConfigMap/application-internal-auth-8e729965
-      Job.batch/application-internal-auth-08088a48
+      Job.batch/application-internal-auth-58d575cb
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/application-servers
@@ -991,7 +991,7 @@ spec:
               value: /data
             - name: RUN_DIR
               value: /run/redis-sentinel
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 6
             httpGet:
@@ -1064,7 +1064,7 @@ spec:
               value: application-0.$(NAMESPACE).svc.cluster.local. application-1.$(NAMESPACE).svc.cluster.local. application-2.$(NAMESPACE).svc.cluster.local.
             - name: FRONT_CONNECTIONS
               value: "4687"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 4
             httpGet:
@@ -1169,11 +1169,11 @@ spec:
               - configMap:
                   name: application-config-2634f80a
               - configMap:
-                  name: application-agent-299e6cf1
+                  name: application-agent-edd0a659
               - configMap:
-                  name: application-agent-afdadd9f
+                  name: application-agent-c32c59f5
               - configMap:
-                  name: application-agent-f774d51c
+                  name: application-agent-f33c3689
               - configMap:
                   name: application-gateway-af09c703
         - name: internal-auth
@@ -1442,7 +1442,7 @@ spec:
               value: mymaster
             - name: REDIS_PASSWORD_FILE
               value: /etc/redis-sentinel/application/password
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           imagePullPolicy: IfNotPresent
           name: app
           resources:

@@ -360,7 +360,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-auth-0751adc5
+  name: cache-auth-807421c8
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -398,7 +398,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"cache","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"cache"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -503,7 +503,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-internal-auth-bca73129
+  name: cache-internal-auth-9284dfe5
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -541,7 +541,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"cache","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"cache"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -832,17 +832,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-299e6cf1
-      ConfigMap/cache-agent-afdadd9f
-      ConfigMap/cache-agent-f774d51c
+      ConfigMap/cache-agent-edd0a659
+      ConfigMap/cache-agent-c32c59f5
+      ConfigMap/cache-agent-f33c3689
       ConfigMap/cache-auth-8e729965
       ConfigMap/cache-config-696421ad
       ConfigMap/cache-internal-auth-8e729965
-      ConfigMap/cache-verify-ab64ef2a
-      ConfigMap/cache-verify-8e4b538c
-      Job.batch/cache-auth-0751adc5
-      Job.batch/cache-internal-auth-bca73129
-      Job.batch/cache-verify-22afd055
+      ConfigMap/cache-verify-8e115a67
+      ConfigMap/cache-verify-61cb8411
+      Job.batch/cache-auth-807421c8
+      Job.batch/cache-internal-auth-9284dfe5
+      Job.batch/cache-verify-66c90603
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -1124,7 +1124,7 @@ spec:
               value: /data
             - name: RUN_DIR
               value: /run/redis-sentinel
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 6
             httpGet:
@@ -1236,11 +1236,11 @@ spec:
               - configMap:
                   name: cache-config-696421ad
               - configMap:
-                  name: cache-agent-299e6cf1
+                  name: cache-agent-edd0a659
               - configMap:
-                  name: cache-agent-afdadd9f
+                  name: cache-agent-c32c59f5
               - configMap:
-                  name: cache-agent-f774d51c
+                  name: cache-agent-f33c3689
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1535,7 +1535,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-22afd055
+  name: cache-verify-66c90603
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1548,7 +1548,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-456fab7c
+        cdk8s-redis-sentinel/verifies: cache-01f7d144
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
@@ -1593,7 +1593,7 @@ spec:
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
               value: "300"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: verify
           resources:
             limits:
@@ -1631,9 +1631,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-ab64ef2a
+                  name: cache-verify-8e115a67
               - configMap:
-                  name: cache-verify-8e4b538c
+                  name: cache-verify-61cb8411
         - name: password
           secret:
             defaultMode: 288

@@ -373,7 +373,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-auth-b8ef6e89
+  name: company-auth-1d4f010f
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -412,7 +412,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"example.com/team":"shop","app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"company","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"company"}'
-          image: mirror.example.com/docker-hub/library/node:24.24.0-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
+          image: mirror.example.com/docker-hub/library/node:26.15.1-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
           name: create-secret
           resources:
             limits:
@@ -525,7 +525,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-internal-auth-770ef60a
+  name: company-internal-auth-59f08cd8
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -564,7 +564,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"example.com/team":"shop","app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"company","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"company"}'
-          image: mirror.example.com/docker-hub/library/node:24.24.0-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
+          image: mirror.example.com/docker-hub/library/node:26.15.1-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
           name: create-secret
           resources:
             limits:
@@ -865,18 +865,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-299e6cf1
-      ConfigMap/company-agent-afdadd9f
-      ConfigMap/company-agent-f774d51c
+      ConfigMap/company-agent-edd0a659
+      ConfigMap/company-agent-c32c59f5
+      ConfigMap/company-agent-f33c3689
       ConfigMap/company-auth-8e729965
       ConfigMap/company-config-2634f80a
       ConfigMap/company-gateway-af09c703
       ConfigMap/company-internal-auth-8e729965
-      ConfigMap/company-verify-ab64ef2a
-      ConfigMap/company-verify-8e4b538c
-      Job.batch/company-auth-b8ef6e89
-      Job.batch/company-internal-auth-770ef60a
-      Job.batch/company-verify-717883a4
+      ConfigMap/company-verify-8e115a67
+      ConfigMap/company-verify-61cb8411
+      Job.batch/company-auth-1d4f010f
+      Job.batch/company-internal-auth-59f08cd8
+      Job.batch/company-verify-d3473c16
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1086,7 +1086,7 @@ spec:
             - node
             - --eval
             - console.log('kernel', os.release())
-          image: mirror.example.com/docker-hub/library/node:24.24.0-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
+          image: mirror.example.com/docker-hub/library/node:26.15.1-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
           name: audit
           resources:
             limits:
@@ -1191,7 +1191,7 @@ spec:
               value: /data
             - name: RUN_DIR
               value: /run/redis-sentinel
-          image: mirror.example.com/docker-hub/library/node:24.24.0-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
+          image: mirror.example.com/docker-hub/library/node:26.15.1-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
           livenessProbe:
             failureThreshold: 6
             httpGet:
@@ -1264,7 +1264,7 @@ spec:
               value: company-0.$(NAMESPACE).svc.cluster.local. company-1.$(NAMESPACE).svc.cluster.local. company-2.$(NAMESPACE).svc.cluster.local.
             - name: FRONT_CONNECTIONS
               value: "4687"
-          image: mirror.example.com/docker-hub/library/node:24.24.0-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
+          image: mirror.example.com/docker-hub/library/node:26.15.1-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
           livenessProbe:
             failureThreshold: 4
             httpGet:
@@ -1373,11 +1373,11 @@ spec:
               - configMap:
                   name: company-config-2634f80a
               - configMap:
-                  name: company-agent-299e6cf1
+                  name: company-agent-edd0a659
               - configMap:
-                  name: company-agent-afdadd9f
+                  name: company-agent-c32c59f5
               - configMap:
-                  name: company-agent-f774d51c
+                  name: company-agent-f33c3689
               - configMap:
                   name: company-gateway-af09c703
         - name: internal-auth
@@ -1692,7 +1692,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-717883a4
+  name: company-verify-d3473c16
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1705,7 +1705,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-64fbeff2
+        cdk8s-redis-sentinel/verifies: company-1135a8a2
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
@@ -1753,7 +1753,7 @@ spec:
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
               value: "300"
-          image: mirror.example.com/docker-hub/library/node:24.24.0-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
+          image: mirror.example.com/docker-hub/library/node:26.15.1-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
           name: verify
           resources:
             limits:
@@ -1795,9 +1795,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-ab64ef2a
+                  name: company-verify-8e115a67
               - configMap:
-                  name: company-verify-8e4b538c
+                  name: company-verify-61cb8411
         - name: password
           secret:
             defaultMode: 288
@@ -1826,7 +1826,7 @@ spec:
             - node
             - --eval
             - console.log(process.env.REDIS_SENTINELS); setInterval(() => {}, 2 ** 30)
-          image: mirror.example.com/docker-hub/library/node:24.24.0-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
+          image: mirror.example.com/docker-hub/library/node:26.15.1-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
           name: app
           resources:
             limits:

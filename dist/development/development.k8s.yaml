@@ -386,7 +386,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-internal-auth-04414fe6
+  name: development-internal-auth-ccaaf48b
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -424,7 +424,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"development","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"development"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -715,16 +715,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-299e6cf1
-      ConfigMap/development-agent-afdadd9f
-      ConfigMap/development-agent-f774d51c
+      ConfigMap/development-agent-edd0a659
+      ConfigMap/development-agent-c32c59f5
+      ConfigMap/development-agent-f33c3689
       ConfigMap/development-config-a4aa17c0
       ConfigMap/development-gateway-af09c703
       ConfigMap/development-internal-auth-8e729965
-      ConfigMap/development-verify-ab64ef2a
-      ConfigMap/development-verify-8e4b538c
-      Job.batch/development-internal-auth-04414fe6
-      Job.batch/development-verify-dc0e7079
+      ConfigMap/development-verify-8e115a67
+      ConfigMap/development-verify-61cb8411
+      Job.batch/development-internal-auth-ccaaf48b
+      Job.batch/development-verify-954f666c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1015,7 +1015,7 @@ spec:
               value: /data
             - name: RUN_DIR
               value: /run/redis-sentinel
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 6
             httpGet:
@@ -1088,7 +1088,7 @@ spec:
               value: development-0.$(NAMESPACE).svc.cluster.local. development-1.$(NAMESPACE).svc.cluster.local. development-2.$(NAMESPACE).svc.cluster.local.
             - name: FRONT_CONNECTIONS
               value: "4687"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 4
             httpGet:
@@ -1193,11 +1193,11 @@ spec:
               - configMap:
                   name: development-config-a4aa17c0
               - configMap:
-                  name: development-agent-299e6cf1
+                  name: development-agent-edd0a659
               - configMap:
-                  name: development-agent-afdadd9f
+                  name: development-agent-c32c59f5
               - configMap:
-                  name: development-agent-f774d51c
+                  name: development-agent-f33c3689
               - configMap:
                   name: development-gateway-af09c703
         - name: internal-auth
@@ -1504,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-dc0e7079
+  name: development-verify-954f666c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1517,7 +1517,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-e7499390
+        cdk8s-redis-sentinel/verifies: development-c521ecfc
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development
@@ -1564,7 +1564,7 @@ spec:
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
               value: "300"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: verify
           resources:
             limits:
@@ -1602,9 +1602,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-ab64ef2a
+                  name: development-verify-8e115a67
               - configMap:
-                  name: development-verify-8e4b538c
+                  name: development-verify-61cb8411
         - name: password
           secret:
             defaultMode: 288

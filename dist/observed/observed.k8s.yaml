@@ -365,7 +365,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-internal-auth-667b6a1f
+  name: observed-internal-auth-be6204d0
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -403,7 +403,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"observed","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"observed"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -741,17 +741,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-299e6cf1
-      ConfigMap/observed-agent-afdadd9f
-      ConfigMap/observed-agent-f774d51c
+      ConfigMap/observed-agent-edd0a659
+      ConfigMap/observed-agent-c32c59f5
+      ConfigMap/observed-agent-f33c3689
       ConfigMap/observed-config-615e17e8
       ConfigMap/observed-gateway-af09c703
       ConfigMap/observed-internal-auth-8e729965
       ConfigMap/observed-proxy-62dee08c
-      ConfigMap/observed-verify-ab64ef2a
-      ConfigMap/observed-verify-8e4b538c
-      Job.batch/observed-internal-auth-667b6a1f
-      Job.batch/observed-verify-512c271f
+      ConfigMap/observed-verify-8e115a67
+      ConfigMap/observed-verify-61cb8411
+      Job.batch/observed-internal-auth-be6204d0
+      Job.batch/observed-verify-c4bcb82c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1090,7 +1090,7 @@ spec:
               value: /run/redis-sentinel-exporter/passwords.json
             - name: EXPORTER_PORT
               value: "9121"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 6
             httpGet:
@@ -1165,7 +1165,7 @@ spec:
               value: observed-0.$(NAMESPACE).svc.cluster.local. observed-1.$(NAMESPACE).svc.cluster.local. observed-2.$(NAMESPACE).svc.cluster.local.
             - name: FRONT_CONNECTIONS
               value: "4687"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 4
             httpGet:
@@ -1270,11 +1270,11 @@ spec:
               - configMap:
                   name: observed-config-615e17e8
               - configMap:
-                  name: observed-agent-299e6cf1
+                  name: observed-agent-edd0a659
               - configMap:
-                  name: observed-agent-afdadd9f
+                  name: observed-agent-c32c59f5
               - configMap:
-                  name: observed-agent-f774d51c
+                  name: observed-agent-f33c3689
               - configMap:
                   name: observed-gateway-af09c703
         - name: internal-auth
@@ -5238,7 +5238,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-512c271f
+  name: observed-verify-c4bcb82c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5251,7 +5251,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-681a0a86 observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-0196b962 observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
@@ -5302,7 +5302,7 @@ spec:
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
               value: "300"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: verify
           resources:
             limits:
@@ -5340,9 +5340,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-ab64ef2a
+                  name: observed-verify-8e115a67
               - configMap:
-                  name: observed-verify-8e4b538c
+                  name: observed-verify-61cb8411
         - name: password
           secret:
             defaultMode: 288

@@ -367,7 +367,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-internal-auth-045a1100
+  name: production-internal-auth-a1f29467
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -405,7 +405,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"production","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"production"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -696,16 +696,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-299e6cf1
-      ConfigMap/production-agent-afdadd9f
-      ConfigMap/production-agent-f774d51c
+      ConfigMap/production-agent-edd0a659
+      ConfigMap/production-agent-c32c59f5
+      ConfigMap/production-agent-f33c3689
       ConfigMap/production-config-2634f80a
       ConfigMap/production-gateway-af09c703
       ConfigMap/production-internal-auth-8e729965
-      ConfigMap/production-verify-ab64ef2a
-      ConfigMap/production-verify-8e4b538c
-      Job.batch/production-internal-auth-045a1100
-      Job.batch/production-verify-d0ec29e7
+      ConfigMap/production-verify-8e115a67
+      ConfigMap/production-verify-61cb8411
+      Job.batch/production-internal-auth-a1f29467
+      Job.batch/production-verify-d3246cd2
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -995,7 +995,7 @@ spec:
               value: /data
             - name: RUN_DIR
               value: /run/redis-sentinel
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 6
             httpGet:
@@ -1068,7 +1068,7 @@ spec:
               value: production-0.$(NAMESPACE).svc.cluster.local. production-1.$(NAMESPACE).svc.cluster.local. production-2.$(NAMESPACE).svc.cluster.local.
             - name: FRONT_CONNECTIONS
               value: "4687"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 4
             httpGet:
@@ -1173,11 +1173,11 @@ spec:
               - configMap:
                   name: production-config-2634f80a
               - configMap:
-                  name: production-agent-299e6cf1
+                  name: production-agent-edd0a659
               - configMap:
-                  name: production-agent-afdadd9f
+                  name: production-agent-c32c59f5
               - configMap:
-                  name: production-agent-f774d51c
+                  name: production-agent-f33c3689
               - configMap:
                   name: production-gateway-af09c703
         - name: internal-auth
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-d0ec29e7
+  name: production-verify-d3246cd2
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1497,7 +1497,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-a5ceed23
+        cdk8s-redis-sentinel/verifies: production-23835b52
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
@@ -1544,7 +1544,7 @@ spec:
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
               value: "300"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: verify
           resources:
             limits:
@@ -1582,9 +1582,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-ab64ef2a
+                  name: production-verify-8e115a67
               - configMap:
-                  name: production-verify-8e4b538c
+                  name: production-verify-61cb8411
         - name: password
           secret:
             defaultMode: 288

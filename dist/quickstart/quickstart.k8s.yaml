@@ -367,7 +367,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-auth-270aa601
+  name: quickstart-auth-c94dccdb
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -405,7 +405,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"quickstart","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"quickstart"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -510,7 +510,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-internal-auth-65828f1f
+  name: quickstart-internal-auth-9174ea2a
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -548,7 +548,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"quickstart","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"quickstart"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -839,18 +839,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-299e6cf1
-      ConfigMap/quickstart-agent-afdadd9f
-      ConfigMap/quickstart-agent-f774d51c
+      ConfigMap/quickstart-agent-edd0a659
+      ConfigMap/quickstart-agent-c32c59f5
+      ConfigMap/quickstart-agent-f33c3689
       ConfigMap/quickstart-auth-8e729965
       ConfigMap/quickstart-config-a4aa17c0
       ConfigMap/quickstart-gateway-af09c703
       ConfigMap/quickstart-internal-auth-8e729965
-      ConfigMap/quickstart-verify-ab64ef2a
-      ConfigMap/quickstart-verify-8e4b538c
-      Job.batch/quickstart-auth-270aa601
-      Job.batch/quickstart-internal-auth-65828f1f
-      Job.batch/quickstart-verify-5a628307
+      ConfigMap/quickstart-verify-8e115a67
+      ConfigMap/quickstart-verify-61cb8411
+      Job.batch/quickstart-auth-c94dccdb
+      Job.batch/quickstart-internal-auth-9174ea2a
+      Job.batch/quickstart-verify-077a3d5c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1143,7 +1143,7 @@ spec:
               value: /data
             - name: RUN_DIR
               value: /run/redis-sentinel
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 6
             httpGet:
@@ -1216,7 +1216,7 @@ spec:
               value: quickstart-0.$(NAMESPACE).svc.cluster.local. quickstart-1.$(NAMESPACE).svc.cluster.local. quickstart-2.$(NAMESPACE).svc.cluster.local.
             - name: FRONT_CONNECTIONS
               value: "4687"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 4
             httpGet:
@@ -1321,11 +1321,11 @@ spec:
               - configMap:
                   name: quickstart-config-a4aa17c0
               - configMap:
-                  name: quickstart-agent-299e6cf1
+                  name: quickstart-agent-edd0a659
               - configMap:
-                  name: quickstart-agent-afdadd9f
+                  name: quickstart-agent-c32c59f5
               - configMap:
-                  name: quickstart-agent-f774d51c
+                  name: quickstart-agent-f33c3689
               - configMap:
                   name: quickstart-gateway-af09c703
         - name: internal-auth
@@ -1634,7 +1634,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-5a628307
+  name: quickstart-verify-077a3d5c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1647,7 +1647,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-56e749d2
+        cdk8s-redis-sentinel/verifies: quickstart-38d3b393
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart
@@ -1694,7 +1694,7 @@ spec:
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
               value: "300"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: verify
           resources:
             limits:
@@ -1732,9 +1732,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-ab64ef2a
+                  name: quickstart-verify-8e115a67
               - configMap:
-                  name: quickstart-verify-8e4b538c
+                  name: quickstart-verify-61cb8411
         - name: password
           secret:
             defaultMode: 288

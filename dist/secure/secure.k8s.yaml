@@ -384,7 +384,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-internal-auth-9911a144
+  name: secure-internal-auth-7fb44e9c
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -422,7 +422,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"secure","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"secure"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-299e6cf1
-      ConfigMap/secure-agent-afdadd9f
-      ConfigMap/secure-agent-f774d51c
+      ConfigMap/secure-agent-edd0a659
+      ConfigMap/secure-agent-c32c59f5
+      ConfigMap/secure-agent-f33c3689
       ConfigMap/secure-config-9f14666c
       ConfigMap/secure-gateway-af09c703
       ConfigMap/secure-internal-auth-8e729965
-      ConfigMap/secure-verify-ab64ef2a
-      ConfigMap/secure-verify-8e4b538c
-      Job.batch/secure-internal-auth-9911a144
-      Job.batch/secure-verify-4a5b5f8f
+      ConfigMap/secure-verify-8e115a67
+      ConfigMap/secure-verify-61cb8411
+      Job.batch/secure-internal-auth-7fb44e9c
+      Job.batch/secure-verify-7c78bda0
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1074,7 +1074,7 @@ spec:
               value: /run/redis-sentinel-exporter/passwords.json
             - name: EXPORTER_PORT
               value: "9121"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 6
             httpGet:
@@ -1161,7 +1161,7 @@ spec:
               value: secure-0.$(NAMESPACE).svc.cluster.local. secure-1.$(NAMESPACE).svc.cluster.local. secure-2.$(NAMESPACE).svc.cluster.local.
             - name: FRONT_CONNECTIONS
               value: "4687"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 4
             httpGet:
@@ -1270,11 +1270,11 @@ spec:
               - configMap:
                   name: secure-config-9f14666c
               - configMap:
-                  name: secure-agent-299e6cf1
+                  name: secure-agent-edd0a659
               - configMap:
-                  name: secure-agent-afdadd9f
+                  name: secure-agent-c32c59f5
               - configMap:
-                  name: secure-agent-f774d51c
+                  name: secure-agent-f33c3689
               - configMap:
                   name: secure-gateway-af09c703
         - name: internal-auth
@@ -1603,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-4a5b5f8f
+  name: secure-verify-7c78bda0
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1616,7 +1616,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-50d4bf74
+        cdk8s-redis-sentinel/verifies: secure-a23f943e
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
@@ -1669,7 +1669,7 @@ spec:
               value: /etc/redis-sentinel/tls/ca.crt
             - name: READY_TIMEOUT
               value: "300"
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: verify
           resources:
             limits:
@@ -1710,9 +1710,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-ab64ef2a
+                  name: secure-verify-8e115a67
               - configMap:
-                  name: secure-verify-8e4b538c
+                  name: secure-verify-61cb8411
         - name: password
           secret:
             defaultMode: 288

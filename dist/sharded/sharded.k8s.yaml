@@ -361,7 +361,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-a
-  name: shard-a-internal-auth-3af5573c
+  name: shard-a-internal-auth-a3b4b46f
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -399,7 +399,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"shard-a","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"shard-a"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -690,12 +690,12 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-299e6cf1
-      ConfigMap/shard-a-agent-afdadd9f
-      ConfigMap/shard-a-agent-f774d51c
+      ConfigMap/shard-a-agent-edd0a659
+      ConfigMap/shard-a-agent-c32c59f5
+      ConfigMap/shard-a-agent-f33c3689
       ConfigMap/shard-a-config-e60f6b82
       ConfigMap/shard-a-internal-auth-8e729965
-      Job.batch/shard-a-internal-auth-3af5573c
+      Job.batch/shard-a-internal-auth-a3b4b46f
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-a-servers
@@ -973,7 +973,7 @@ spec:
               value: /data
             - name: RUN_DIR
               value: /run/redis-sentinel
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 6
             httpGet:
@@ -1085,11 +1085,11 @@ spec:
               - configMap:
                   name: shard-a-config-e60f6b82
               - configMap:
-                  name: shard-a-agent-299e6cf1
+                  name: shard-a-agent-edd0a659
               - configMap:
-                  name: shard-a-agent-afdadd9f
+                  name: shard-a-agent-c32c59f5
               - configMap:
-                  name: shard-a-agent-f774d51c
+                  name: shard-a-agent-f33c3689
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1669,7 +1669,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-b
-  name: shard-b-internal-auth-3a48f61a
+  name: shard-b-internal-auth-133c020e
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -1707,7 +1707,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"shard-b","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"shard-b"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -1998,12 +1998,12 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-299e6cf1
-      ConfigMap/shard-b-agent-afdadd9f
-      ConfigMap/shard-b-agent-f774d51c
+      ConfigMap/shard-b-agent-edd0a659
+      ConfigMap/shard-b-agent-c32c59f5
+      ConfigMap/shard-b-agent-f33c3689
       ConfigMap/shard-b-config-e60f6b82
       ConfigMap/shard-b-internal-auth-8e729965
-      Job.batch/shard-b-internal-auth-3a48f61a
+      Job.batch/shard-b-internal-auth-133c020e
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-b-servers
@@ -2281,7 +2281,7 @@ spec:
               value: /data
             - name: RUN_DIR
               value: /run/redis-sentinel
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 6
             httpGet:
@@ -2393,11 +2393,11 @@ spec:
               - configMap:
                   name: shard-b-config-e60f6b82
               - configMap:
-                  name: shard-b-agent-299e6cf1
+                  name: shard-b-agent-edd0a659
               - configMap:
-                  name: shard-b-agent-afdadd9f
+                  name: shard-b-agent-c32c59f5
               - configMap:
-                  name: shard-b-agent-f774d51c
+                  name: shard-b-agent-f33c3689
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -2977,7 +2977,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-c
-  name: shard-c-internal-auth-90247efd
+  name: shard-c-internal-auth-22ae4973
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -3015,7 +3015,7 @@ spec:
               value: /var/run/secrets/kubernetes.io/serviceaccount
             - name: LABELS
               value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"shard-c","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"shard-c"}'
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           name: create-secret
           resources:
             limits:
@@ -3306,12 +3306,12 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-299e6cf1
-      ConfigMap/shard-c-agent-afdadd9f
-      ConfigMap/shard-c-agent-f774d51c
+      ConfigMap/shard-c-agent-edd0a659
+      ConfigMap/shard-c-agent-c32c59f5
+      ConfigMap/shard-c-agent-f33c3689
       ConfigMap/shard-c-config-e60f6b82
       ConfigMap/shard-c-internal-auth-8e729965
-      Job.batch/shard-c-internal-auth-90247efd
+      Job.batch/shard-c-internal-auth-22ae4973
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/shard-c-servers
@@ -3589,7 +3589,7 @@ spec:
               value: /data
             - name: RUN_DIR
               value: /run/redis-sentinel
-          image: docker.io/library/node:24.24.0-slim
+          image: docker.io/library/node:26.15.1-slim
           livenessProbe:
             failureThreshold: 6
             httpGet:
@@ -3701,11 +3701,11 @@ spec:
               - configMap:
                   name: shard-c-config-e60f6b82
               - configMap:
-                  name: shard-c-agent-299e6cf1
+                  name: shard-c-agent-edd0a659
               - configMap:
-                  name: shard-c-agent-afdadd9f
+                  name: shard-c-agent-c32c59f5
               - configMap:
-                  name: shard-c-agent-f774d51c
+                  name: shard-c-agent-f33c3689
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -49,11 +49,11 @@ export class EventQueue {
 
   /** Schedules `run` after `delay` milliseconds. It never runs synchronously, even if the delay is zero or negative. */
   after(delay: number, run: () => void): ScheduledEvent {
-    return this.at(this.now + (delay > 0 ? delay : 0), run);
+    return this.at(this.now + Math.max(delay, 0), run);
   }
 
   at(time: number, run: () => void): ScheduledEvent {
-    const timer = new ScheduledEvent(time > this.now ? time : this.now, this.scheduledCount++, run);
+    const timer = new ScheduledEvent(Math.max(time, this.now), this.scheduledCount++, run);
     const slot = slotOf(timer);
     if (slot <= this.slot) this.due.add(timer);
     else if (slot < this.slot + SLOTS) {

@@ -252,7 +252,7 @@ export function shrink(seed: number, invariant: Invariant, options: SeedOptions 
     runSeed(seed, { ...options, setting, faults }).violations.some((violation) => violation.invariant === invariant);
   let faults: readonly Fault[] = options.faults ?? drawFaults(setting, options.kinds);
   if (!violates(faults)) throw new Error(`seed ${seed} does not violate '${invariant}'`);
-  for (let size = Math.ceil(faults.length / 2); faults.length > 0; ) {
+  for (let size = Math.ceil(faults.length / 2); faults.length > 0;) {
     const found = withoutSome(faults, size, violates);
     if (found) {
       faults = found;

@@ -1,14 +1,6 @@
 /** The purpose of a pod or an object, which is the value of its label `app.kubernetes.io/component`. */
 export type Component =
-  | 'server'
-  | 'sentinel'
-  | 'proxy'
-  | 'verification'
-  | 'secret'
-  | 'mover'
-  | 'bridge'
-  | 'backup'
-  | 'archive';
+  'server' | 'sentinel' | 'proxy' | 'verification' | 'secret' | 'mover' | 'bridge' | 'backup' | 'archive';
 
 const NAME = 'app.kubernetes.io/name';
 export const INSTANCE = 'app.kubernetes.io/instance';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { MIN_MEMORY, maxmemoryBounds, memoryBudget } from '../../src/constructs/server/memory-budget.js';
 
 const MIB = 2 ** 20;

@@ -26,7 +26,7 @@ export async function patchedAgent(...changes: readonly AgentPatch[]): Promise<s
     write: false,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'silent',
     plugins: [patchPlugin(changes)],
   });

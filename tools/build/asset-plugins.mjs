@@ -107,7 +107,7 @@ async function bundleProgram(entry) {
     metafile: true,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node26',
     // A program that is split over several ConfigMaps runs through `vm.compileFunction`, which has no `import()`.
     supported: { 'dynamic-import': false },
     // The bundle ends up in manifests, where very long lines make diffs unreadable and editors slow.

@@ -50,7 +50,7 @@ function hashOf(texts) {
 }
 
 function extract() {
-  const ts = createRequire(SELF)('typescript5');
+  const ts = createRequire(SELF)('typescript6');
   const program = createProgram(ts);
   const sources = program.getSourceFiles().filter((file) => !file.isDeclarationFile);
   return {

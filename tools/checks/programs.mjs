@@ -20,8 +20,6 @@ const KUBECTL = 'kubernetes-client=1.34.3';
 const HELM = 'kubernetes-helm=3.19.0';
 const KUBE_SCORE = 'github.com/zegl/kube-score/cmd/kube-score@v1.20.0';
 const RCLONE_VERSION = '1.73.3';
-/** The folder of the Go version that prerequisites.sh installs on Debian 12. */
-const BACKPORTED_GO = '/usr/lib/go-1.23/bin';
 
 const CONDA_CLIENT = ['micromamba', 'mamba', 'conda'].find(isInstalled);
 
@@ -46,8 +44,6 @@ const INSTALLERS = {
     link(env, 'shellcheck=0.9.0', 'shellcheck');
     link(env, KUBECTL, 'kubectl');
     link(env, HELM, 'helm');
-    const nodes = ['nodejs=22.22.3', 'nodejs=24.16.0'].map((spec) => join(fromConda(spec), 'node'));
-    env.OTHER_NODES = nodes.join(delimiter);
   },
   'cluster-tools'(env) {
     link(env, KUBECTL, 'kubectl');
@@ -61,8 +57,7 @@ const INSTALLERS = {
   'quick-packages': () => run('sh', 'tools/prerequisites.sh', 'quick'),
   'all-packages': () => run('sh', 'tools/prerequisites.sh', 'all'),
   java: () => run('sh', 'tools/prerequisites.sh', 'java'),
-  // Django 6 needs a newer Python than Debian 12 has.
-  python: (env) => link(env, 'python=3.13.16', 'python3.13'),
+  python: (env) => link(env, 'python=3.15.1', 'python3.15'),
   'machine-packages': () => run('sh', 'tools/prerequisites.sh', 'machines'),
 };
 
@@ -155,8 +150,7 @@ function fromGo(spec) {
   const folder = join(CACHE, name);
   if (!existsSync(join(folder, name.replace(/@.*/, '')))) {
     console.log(`Building ${name} in ${folder}`);
-    const path = [process.env.PATH, BACKPORTED_GO].join(delimiter);
-    run('env', `PATH=${path}`, `GOBIN=${folder}`, 'GOTOOLCHAIN=auto', 'CGO_ENABLED=0', 'go', 'install', spec);
+    run('env', `GOBIN=${folder}`, 'GOTOOLCHAIN=auto', 'CGO_ENABLED=0', 'go', 'install', spec);
   }
   return folder;
 }

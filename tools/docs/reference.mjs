@@ -1,16 +1,14 @@
 // Generates docs/api.md with TypeDoc. With `--print`, it prints the page instead of writing it.
 // It fails if an export has no docstring, or if the public API mentions a type that src/index.ts does not export.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import module from 'node:module';
+import { registerHooks } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 // TypeDoc needs the compiler API, which TypeScript 7 does not have, so its import of `typescript` is redirected.
-const resolve = (name, context, next) => next(name === 'typescript' ? 'typescript5' : name, context);
-// Node.js 20 has only `register`, which is deprecated in Node.js 26.
-if (module.registerHooks) module.registerHooks({ resolve });
-else module.register(`data:text/javascript,${encodeURIComponent(`export const resolve = ${resolve};`)}`);
+const resolve = (name, context, next) => next(name === 'typescript' ? 'typescript6' : name, context);
+registerHooks({ resolve });
 const { Application, ReflectionKind } = await import('typedoc');
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -23,7 +23,7 @@ export function imageFiles(version: string): Record<string, string> {
  * several different users. It has no `RUN` step, so it builds for any architecture without emulation.
  */
 function dockerfile(version: string): string {
-  return `# The programs of ${PACKAGE} ${version}. The base can be any image with Node.js 20 or newer.
+  return `# The programs of ${PACKAGE} ${version}. The base can be any image with Node.js 26 or newer.
 ARG BASE=${IMAGES.node}
 FROM $BASE
 LABEL org.opencontainers.image.title="${PACKAGE}" org.opencontainers.image.version="${version}"

@@ -9,14 +9,7 @@ export async function inParallel<T, U>(items: readonly T[], limit: number, map: 
   return results;
 }
 
-/** Groups items by key, in the order of their first occurrence. Node.js 20 lacks `Map.groupBy`. */
+/** Groups items by key, in the order of their first occurrence. */
 export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [T, ...T[]][] {
-  const groups = new Map<string, [T, ...T[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return [...groups.values()];
+  return [...Map.groupBy(items, keyOf).values()] as [T, ...T[]][];
 }

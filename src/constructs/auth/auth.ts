@@ -102,7 +102,7 @@ export interface GeneratedSecretOptions extends AuthOptions {
    */
   readonly length?: number;
   /**
-   * The image of the Job that generates the password. It must contain Node.js 20 or newer.
+   * The image of the Job that generates the password. It must contain Node.js 26 or newer.
    * @default - the agents' image
    */
   readonly image?: string;

@@ -21,7 +21,7 @@ export interface GeneratedSecretPartProps extends PartProps {
   readonly additionalKeys?: readonly string[];
   /** The number of characters in each password. Each character holds 6 random bits. @default 43 */
   readonly length?: number;
-  /** An image with Node.js 20 or newer. */
+  /** An image with Node.js 26 or newer. */
   readonly image: string;
   readonly resources: ContainerResources;
 }

@@ -4,7 +4,7 @@ import { hasToken } from '../schema/tokens.js';
 export const { node: NODE_IMAGE, exporter: EXPORTER_IMAGE, haproxy: HAPROXY_IMAGE, rclone: RCLONE_IMAGE } = IMAGES;
 
 /**
- * Replaces the registry of an image, as in `mirror.example.com/library/node:24`. The registry may include a path, such
+ * Replaces the registry of an image, as in `mirror.example.com/library/node:26`. The registry may include a path, such
  * as `mirror.example.com/docker-hub`.
  */
 function fromRegistry(registry: string | undefined, image: string): string {

@@ -28,14 +28,7 @@ import type { DnsServers, MetricsNetworkOptions, Network, NetworkIngressRule } f
  * - `other-site`: the other site of a standby pair.
  */
 export type Audience =
-  | 'members'
-  | 'proxies'
-  | 'clients'
-  | 'sidecars'
-  | 'metrics'
-  | 'feeders'
-  | 'verification'
-  | 'other-site';
+  'members' | 'proxies' | 'clients' | 'sidecars' | 'metrics' | 'feeders' | 'verification' | 'other-site';
 
 /** A port of a pod, and the peers that may connect to it. */
 export interface Listener {

@@ -67,7 +67,7 @@ export interface VerificationOptions {
    * @default - no failover is tested, and the Job changes nothing except its own test keys
    */
   readonly drill?: Drill;
-  /** The image of the verification Job. It must contain Node.js 20 or newer. @default - the agents' image */
+  /** The image of the verification Job. It must contain Node.js 26 or newer. @default - the agents' image */
   readonly image?: string;
   /** The time that the Job waits for the topology to become ready, in whole seconds. @default Duration.minutes(5) */
   readonly readyTimeout?: Duration;

@@ -16,7 +16,6 @@ import {
 } from '../replication/receiving-topology.js';
 import { type Logger, withoutRepeats } from '../runtime/log.js';
 import { flag, gauge, type MetricSample, renderMetrics } from '../runtime/metrics.js';
-import { deferred } from '../runtime/task.js';
 import { type LagMemory, withPosition, withSample } from './decide/lag.js';
 import { decideRequest, FOLLOWING, type RequestStep } from './decide/request.js';
 import { decideRoutine, type SiteChange } from './decide/routine.js';
@@ -47,7 +46,7 @@ const SAVE_SYNCED_AT_INTERVAL_MS = 10_000;
 interface OpenRequest {
   readonly request: SiteRequest;
   readonly report: Logger<BridgeEvent>;
-  readonly outcome: ReturnType<typeof deferred<string>>;
+  readonly outcome: PromiseWithResolvers<string>;
   deadline: number;
 }
 
@@ -111,7 +110,12 @@ export class Bridge {
    */
   submit(request: SiteRequest, report: Logger<BridgeEvent>): Promise<string> {
     this.open?.outcome.reject(new Error('This command was canceled by a newer command.'));
-    const open = { request, report, outcome: deferred<string>(), deadline: performance.now() + REQUEST_TIMEOUT_MS };
+    const open = {
+      request,
+      report,
+      outcome: Promise.withResolvers<string>(),
+      deadline: performance.now() + REQUEST_TIMEOUT_MS,
+    };
     this.open = open;
     report({ event: 'accepted', message: `Accepted the command ${request.command}.` });
     this.wake();

@@ -4,7 +4,7 @@ import { queryInfo } from '../../redis/client.js';
 import { totalKeys } from '../../redis/info.js';
 import type { ReplaceOptions } from '../replication/receiving-topology.js';
 import { flag, gauge, type MetricSample, renderMetrics } from '../runtime/metrics.js';
-import { deferred, Task } from '../runtime/task.js';
+import { Task } from '../runtime/task.js';
 import type { Roles } from './roles.js';
 import type { SyncSession } from './sync/session.js';
 
@@ -26,7 +26,7 @@ export class Attempt {
   isCopying = false;
   /** The number of keys in the copy, and the copy's lag in bytes, at the last `measure()`. */
   measured = { keys: 0, behind: 0 };
-  private readonly copying = deferred<void>();
+  private readonly copying = Promise.withResolvers<void>();
   /** Resolves when a full sync starts. */
   readonly copyStarted = this.copying.promise;
 

@@ -188,7 +188,7 @@ const READ: Readonly<Record<string, Read>> = {
     pairsOf(flat).map(([member, score]) => [member, score.endsWith('inf') ? score : Number(score)]),
   ),
   async *stream(server, key) {
-    for (let from = '-'; ; ) {
+    for (let from = '-'; ;) {
       const entries = await server.ask<[string, Bytes[]][]>('XRANGE', key, from, '+', ...COUNT_OPTION);
       yield entries;
       const [time, sequence] = entries[ELEMENTS_PER_READ - 1]?.[0].split('-') ?? [];

@@ -3,7 +3,6 @@ import type { Migration } from '../../contract/writer.js';
 import { within } from '../../redis/timer.js';
 import { NO_HEAD, type ReceivingTopology, type UnsignedOrder } from '../replication/receiving-topology.js';
 import { retry } from '../runtime/retry.js';
-import { deferred } from '../runtime/task.js';
 import {
   aborted,
   committed,
@@ -161,7 +160,7 @@ async function withCurrentNonce<T>(work: () => Promise<T>): Promise<T> {
 
 /** Resolves as soon as more than half of the promises have resolved, and rejects if that can no longer happen. */
 function majorityOf(promises: readonly Promise<unknown>[]): Promise<void> {
-  const result = deferred<void>();
+  const result = Promise.withResolvers<void>();
   let [resolved, rejected] = [0, 0];
   for (const promise of promises) {
     promise.then(

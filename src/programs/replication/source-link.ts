@@ -165,7 +165,7 @@ export class SourceLink {
   }
 
   private async *readExactly(length: number): AsyncGenerator<Buffer> {
-    for (let left = length; left > 0; ) {
+    for (let left = length; left > 0;) {
       const chunk = await this.read(DUMP_TIMEOUT_MS);
       const size = Math.min(left, chunk.length);
       this.unread = chunk.subarray(size);

@@ -6,7 +6,7 @@ import { within } from '../../redis/timer.js';
 export class Task {
   private readonly controller = new AbortController();
   private readonly events = new EventEmitter().setMaxListeners(0);
-  private readonly end = deferred<Error>();
+  private readonly end = Promise.withResolvers<Error>();
   private readonly cleanups: (() => void)[] = [];
 
   /** Resolves with the reason why the task has stopped. */
@@ -67,15 +67,4 @@ export async function withTimeout<T>(work: Promise<T>, timeoutMs: number, messag
   const finished = await within(timeoutMs, Promise.all([work]));
   if (!finished) throw new Error(message);
   return finished[0];
-}
-
-/** A promise that is settled from outside. Node.js 20 lacks `Promise.withResolvers()`. */
-export function deferred<T>() {
-  let resolve!: (value: T) => void;
-  let reject!: (reason: Error) => void;
-  const promise = new Promise<T>((onValue, onError) => {
-    resolve = onValue;
-    reject = onError;
-  });
-  return { promise, resolve, reject };
 }

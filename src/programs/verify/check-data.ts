@@ -134,7 +134,7 @@ async function differsWithoutWrites(master: CheckConnection, replica: CheckConne
 
 async function waitForReplica(master: CheckConnection, replica: CheckConnection): Promise<void> {
   const target = positionIn(await master.info('replication'));
-  for (const deadline = performance.now() + WAIT_TIMEOUT_MS; performance.now() < deadline; ) {
+  for (const deadline = performance.now() + WAIT_TIMEOUT_MS; performance.now() < deadline;) {
     const { replicationId, offset } = positionIn(await replica.info('replication'));
     if (replicationId === target.replicationId && offset >= target.offset) return;
     await sleep(OFFSET_POLL_MS);

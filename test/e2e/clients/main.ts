@@ -11,7 +11,7 @@
 //   --keep          Save the results in the record, from which `npm run docs` generates the table.
 //   --load          Add a background load of about 2,000 writes per second.
 //
-// The Java clients need a JDK and Maven. StackExchange.Redis needs the .NET SDK 10, and DOTNET_CLIENTS must name a folder
+// The Java clients need Java 25 and Maven. StackExchange.Redis needs the .NET SDK 10, and DOTNET_CLIENTS must name a folder
 // with its assemblies, such as the output of `dotnet publish`.
 
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -14,7 +14,7 @@ const ANY_USER = 1_000_650_000;
 const cli = ({ kubectl, manifest }: Deployment, ...args: string[]) =>
   kubectl.exec(manifest.serverNames[0] as string, 'redis', ['redis-cli', ...args]);
 
-describe('a topology', { sequential: true }, () => {
+describe('a topology', () => {
   it('without a password accepts the clients that its NetworkPolicy allows, and no others', async () => {
     const topology = await startedFixture('no-password');
     expect(await cli(topology, 'PING')).toBe('PONG\n');

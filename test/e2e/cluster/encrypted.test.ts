@@ -18,7 +18,7 @@ afterAll(() => encrypted?.delete());
 
 const outages = (report: { outages: readonly { ms: number }[] }) => report.outages.map((outage) => outage.ms);
 
-describe('a topology with TLS', { sequential: true }, () => {
+describe('a topology with TLS', () => {
   it('starts and passes the verification with hostnames', () =>
     withDiagnostics([encrypted], async () => {
       await encrypted.apply();

@@ -19,7 +19,7 @@ const cases: readonly Case[] = [
   { name: 'dist/development', manifest: async () => RenderedTopology.of('development'), faults: [] },
 ];
 
-describe.each(cases)('$name', { sequential: true }, ({ manifest, faults }) => {
+describe.each(cases)('$name', ({ manifest, faults }) => {
   let deployment: Deployment;
 
   // Only one case is deployed at a time, because the cluster has no room for three client pods.

@@ -139,7 +139,7 @@ it.each<[string, object, RegExp, string, object]>([
   ],
   [
     "an image that the password's Job cannot pull",
-    { images: { node: 'localhost:1/node:24' } },
+    { images: { node: 'localhost:1/node:26' } },
     /its Job cannot start/,
     '`images`',
     { images: undefined },

@@ -65,7 +65,7 @@ const bothReady = () =>
     return ready.length === 2 ? true : new Pending(`${ready.length} of 2`);
   });
 
-describe('a client of the master Service', { sequential: true }, () => {
+describe('a client of the master Service', () => {
   it('has a master and two ready proxies once the topology is verified', () =>
     withDiagnostics([observed], async () => {
       await startTimed(observed, 'in the order of the file');

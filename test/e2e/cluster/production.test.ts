@@ -47,7 +47,7 @@ async function used(pod: string): Promise<number> {
   return seconds.reduce((sum, value) => sum + value, 0);
 }
 
-describe('dist/production', { sequential: true }, () => {
+describe('dist/production', () => {
   it(`is up and verified within ${START_LIMIT} s of being applied to an empty namespace`, () =>
     withDiagnostics([production], async () => {
       const { podsReady, verified } = await startTimed(production, 'in the order of the file');

@@ -10,7 +10,7 @@ import { tryFault } from './trial.js';
 
 const topologies = profiles.flatMap((profile) => engines.map((engine) => ({ profile, engine })));
 
-describe.each(topologies)('the topology $profile on $engine', { sequential: true }, ({ profile, engine }) => {
+describe.each(topologies)('the topology $profile on $engine', ({ profile, engine }) => {
   const faults = faultsFor(factsOf(topologyOf(profile, engine), profile));
   /** The healthy topology that the previous fault left behind. */
   let shared: Stage | undefined;

@@ -17,7 +17,7 @@ if (['check', 'pages', 'plot'].includes(args[0])) {
   const folder = mkdtempSync(join(tmpdir(), 'fault-commands-'));
   const program = join(folder, 'commands.mjs');
   const entryPoints = [join(import.meta.dirname, 'commands.ts')];
-  await build({ entryPoints, bundle: true, platform: 'node', format: 'esm', target: 'node20', outfile: program });
+  await build({ entryPoints, bundle: true, platform: 'node', format: 'esm', target: 'node26', outfile: program });
   process.exitCode = run(program, args);
   rmSync(folder, { recursive: true });
 } else {

@@ -21,19 +21,15 @@ const cases: readonly Case[] = [
 
 const chosen = cases.filter(({ fault }) => isChosen(fault));
 
-describe.skipIf(!testOfSuite || chosen.length === 0)(
-  'the fault suite detects lost writes',
-  { sequential: true },
-  () => {
-    it.each(chosen)('with $sabotage.name disabled: $fault', async ({ sabotage, profile, fault }) => {
-      const stage = await Stage.build(profile, 'redis', {}, (manifest) => sabotaged(manifest, sabotage));
-      try {
-        const outcome = await tryFault(stage, faultNamed(fault));
-        expect(outcome.lost).toBeGreaterThan(0);
-        expect(outcome.broken.join('\n')).toMatch(/writes lost/);
-      } finally {
-        await stage.delete();
-      }
-    });
-  },
-);
+describe.skipIf(!testOfSuite || chosen.length === 0)('the fault suite detects lost writes', () => {
+  it.each(chosen)('with $sabotage.name disabled: $fault', async ({ sabotage, profile, fault }) => {
+    const stage = await Stage.build(profile, 'redis', {}, (manifest) => sabotaged(manifest, sabotage));
+    try {
+      const outcome = await tryFault(stage, faultNamed(fault));
+      expect(outcome.lost).toBeGreaterThan(0);
+      expect(outcome.broken.join('\n')).toMatch(/writes lost/);
+    } finally {
+      await stage.delete();
+    }
+  });
+});

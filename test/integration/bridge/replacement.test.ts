@@ -4,7 +4,6 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
 import { replicaDumps, SentinelSource } from '../../../src/programs/backup/take.js';
 import { LocalSite } from '../../../src/programs/bridge/local-site.js';
-import { deferred } from '../../../src/programs/runtime/task.js';
 import { headOf, incarnationOf, sendOrder } from '../../support/feeder-client.js';
 import { backupWithKeys, inPlaceOptions, keysInDump } from '../restore/job-options.js';
 import { foreignBackup, restored } from '../restore/support.js';
@@ -91,7 +90,7 @@ it(
 
 it('a restore stops if the other site is promoted by force, and its site stays read-only', TIMEOUT, async () => {
   const [[east, west], backup] = await Promise.all([startSites(BACKED_UP), backupWithKeys(2)]);
-  const [reached, resumed] = [deferred<void>(), deferred<void>()];
+  const [reached, resumed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   async function read(file: string) {
     const { load } = await incarnationOf(east.rehearsal);
     if (load?.replaces?.dump) {

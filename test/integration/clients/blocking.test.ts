@@ -50,7 +50,7 @@ print("result:", *steps, flush=True)`;
   });
 
   it.skipIf(!hasJava)(
-    'the Jedis snippet blocks and subscribes for longer than its timeout (a JDK and Maven)',
+    'the Jedis snippet blocks and subscribes for longer than its timeout (Java 25 and Maven)',
     WITH_DOWNLOAD,
     async () => {
       const waiting = `${jedisSnippet('sidecar')}

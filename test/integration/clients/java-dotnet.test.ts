@@ -43,7 +43,7 @@ async function expectRecovery(props: RedisSentinelProps, programs: Readonly<Reco
 }
 
 describe.skipIf(!hasJava || !hasHaproxy || !hasOpenssl())(
-  'Spring Boot, Lettuce, Jedis and Redisson (a JDK and Maven)',
+  'Spring Boot, Lettuce, Jedis and Redisson (Java 25 and Maven)',
   () => {
     it.for(TOPOLOGIES)('follow a switchover and a crash with %s', WITH_DOWNLOAD, async ([, props]) =>
       expectRecovery(props, await javaPrograms()),

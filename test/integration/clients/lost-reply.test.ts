@@ -6,7 +6,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Counting } from '../../e2e/clients/counting.js';
-import { CURRENT_PYTHON, inAsyncio, inDjango } from '../../e2e/clients/programs/current-python.js';
+import { hasCurrentPython, inAsyncio, inDjango } from '../../e2e/clients/programs/current-python.js';
 import { hasJava, inJedis, inLettuce, inRedisson, inSpring, SPRING_BOOTS } from '../../e2e/clients/programs/java.js';
 import { inNode, inPlainNodeRedis } from '../../e2e/clients/programs/node.js';
 import { freshAddress } from '../../support/agent/addresses.js';
@@ -50,7 +50,7 @@ class LossyProxy {
       }
       server.write(request);
     });
-    server.on('data', (reply) => onReply(reply));
+    server.on('data', (reply: Buffer) => onReply(reply));
     client.on('error', () => {}).on('close', () => server.destroy());
     server.on('error', () => {}).on('close', () => client.destroy());
   }
@@ -106,14 +106,12 @@ describe('a write whose reply is lost runs once, and fails with an error', () =>
       ['Lettuce', () => inLettuce('sidecar')] as const,
       ['Redisson', () => inRedisson('sidecar')] as const,
       ...SPRING_BOOTS.map((version) => [`Spring Boot ${version}`, () => inSpring(version, 'sidecar')] as const),
-    ])('with %s (a JDK and Maven)', { ...WITH_DOWNLOAD, tags: 'long' }, async ([, program]) =>
+    ])('with %s (Java 25 and Maven)', { ...WITH_DOWNLOAD, tags: 'long' }, async ([, program]) =>
     expectErrorWithoutResend(await program()),
   );
 
-  it
-    .skipIf(CURRENT_PYTHON === undefined)
-    .for([['redis-py', inAsyncio] as const, ['Django', () => inDjango('cache')] as const])(
-    'with %s (Python 3.12 or newer)',
+  it.skipIf(!hasCurrentPython).for([['redis-py', inAsyncio] as const, ['Django', () => inDjango('cache')] as const])(
+    'with %s (Python 3.15)',
     { ...WITH_DOWNLOAD, tags: 'long' },
     async ([, program]) => expectErrorWithoutResend(await program()),
   );

@@ -2,14 +2,14 @@
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/index.js';
 import { snippetOf } from '../../e2e/clients/counting.js';
-import { CURRENT_PYTHON, inAsyncio, inDjango } from '../../e2e/clients/programs/current-python.js';
+import { hasCurrentPython, inAsyncio, inDjango } from '../../e2e/clients/programs/current-python.js';
 import { PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
 import { Application } from '../topology/support/application.js';
 import { hasHaproxy } from '../topology/support/proxy.js';
 import { BoundTopology, WITH_DOWNLOAD, WITH_USER } from './failovers.js';
 
-it.skipIf(CURRENT_PYTHON === undefined || !hasHaproxy)(
-  "redis-py's asyncio client, and Django's cache and Channels, follow a switchover and a crash (Python 3.12 or newer)",
+it.skipIf(!hasCurrentPython || !hasHaproxy)(
+  "redis-py's asyncio client, and Django's cache and Channels, follow a switchover and a crash (Python 3.15)",
   WITH_DOWNLOAD,
   async () => {
     const [asyncio, cache, channels] = [await inAsyncio(), await inDjango('cache'), await inDjango('channels')];
@@ -23,8 +23,8 @@ it.skipIf(CURRENT_PYTHON === undefined || !hasHaproxy)(
   },
 );
 
-it.skipIf(CURRENT_PYTHON === undefined).for(['app = Celery', 'REDIS_URL ='])(
-  "clearing Django's cache keeps the queue of the snippet with `%s` (Python 3.12 or newer)",
+it.skipIf(!hasCurrentPython).for(['app = Celery', 'REDIS_URL ='])(
+  "clearing Django's cache keeps the queue of the snippet with `%s` (Python 3.15)",
   WITH_DOWNLOAD,
   async (marker) => {
     const program = await inDjango('clear');

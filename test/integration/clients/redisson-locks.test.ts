@@ -32,7 +32,7 @@ async function cutOffMaster(profile: Profile, route: Route) {
   return competeFor(locks);
 }
 
-describe.skipIf(!hasJava || !hasHaproxy)("Redisson's RLock (a JDK and Maven)", WITH_DOWNLOAD, () => {
+describe.skipIf(!hasJava || !hasHaproxy)("Redisson's RLock (Java 25 and Maven)", WITH_DOWNLOAD, () => {
   it('has one holder after a switchover and a crash in the durable profile', async () => {
     const program = await inRedisson('sidecar', 'RedissonLocks');
     const topology = await BoundTopology.of({ profile: Profile.DURABLE });

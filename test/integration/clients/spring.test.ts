@@ -21,7 +21,7 @@ function browserOf(port: string) {
 }
 
 it.skipIf(!hasJava || !hasHaproxy).for(SPRING_BOOTS)(
-  'Spring Boot %s keeps its cache, health, listener, sessions and expiry events through failovers (a JDK and Maven)',
+  'Spring Boot %s keeps its cache, health, listener, sessions and expiry events through failovers (Java 25 and Maven)',
   WITH_DOWNLOAD,
   async (version) => {
     const program = await inSpringShop(version);

@@ -123,7 +123,7 @@ describe.each(PROGRAMS)('$name', (program) => {
       testHello((command) => client.send(command.map(change)), 'mymaster', [peer.id]);
     // Each attempt resets the age of the peer's last message, and the result is inconclusive until that age is 50 ms.
     const likeTheAgent = { ...SOON, interval: HELLO_INTERVAL_MS };
-    await expect.poll(result, likeTheAgent).toEqual({ isAccepted: true });
+    await expect.poll(() => result(), likeTheAgent).toEqual({ isAccepted: true });
     // A Sentinel silently drops a message about an unknown master.
     const misspell = (word: string) => word.replace(',mymaster,', ',unknown,');
     await expect.poll(() => result(misspell), likeTheAgent).toMatchObject({ isAccepted: false });

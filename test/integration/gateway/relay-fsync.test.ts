@@ -26,7 +26,7 @@ describe.each(RELAYED_PROGRAMS)('$name', (program) => {
     await master.ask('CONFIG', 'SET', 'appendfsync', 'no', 'hz', '500');
     let isWriting = true;
     const failures = writers.map(async (writer) => {
-      for (; isWriting; ) if ((await writer.send(['INCR', 'count'], 10_000)).kind !== 'reply') return 1;
+      for (; isWriting;) if ((await writer.send(['INCR', 'count'], 10_000)).kind !== 'reply') return 1;
       return 0;
     });
     for (let rewrites = 0; rewrites < 20; rewrites++) {

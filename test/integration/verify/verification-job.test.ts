@@ -58,7 +58,7 @@ describe('the verification Job', () => {
   const CHANGES: [string, Partial<VerificationJobProps>][] = [
     ['the number of servers', { servers: 5 }],
     ['the quorum', { quorum: 3 }],
-    ['the image', { image: 'docker.io/library/node:24' }],
+    ['the image', { image: 'docker.io/library/node:26' }],
     ['the Secret', { secrets: { ...PROPS.secrets, users: { verification: { name: 'other', key: 'verification' } } } }],
     ['a label of the pod', { labels: { team: 'other' } }],
     ['a client label', { clientLabels: {} }],

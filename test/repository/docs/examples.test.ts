@@ -91,7 +91,7 @@ it.each(pairs)('$place gives the same objects as the topology $name', async ({ b
     bundle: true,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'silent',
     alias: { 'cdk8s-redis-sentinel': join(root, 'src/index.ts') },
     external: ['cdk8s', 'constructs', 'cdk8s-plus-27'],

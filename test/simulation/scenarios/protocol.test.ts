@@ -42,7 +42,7 @@ function forceFailoverThatSentinelSees(topology: SimulatedTopology): void {
   topology.run(1500);
   topology.starveAgent(0, 400);
   sentinel.failoverAsked();
-  for (const end = topology.now + 5000; chosen.role !== 'master' && topology.now < end; ) topology.run(0.1);
+  for (const end = topology.now + 5000; chosen.role !== 'master' && topology.now < end;) topology.run(0.1);
   for (const replica of sentinel.replicas) if (replica.promoted) sentinel.refresh(replica, chosen);
   expect(topology.logged('+promoted-slave redis-1', 'sentinel-2'), topology.lines.join('\n')).toBe(1);
 }

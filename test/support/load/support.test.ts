@@ -12,7 +12,7 @@ describe('the kind of an image', () => {
     [IMAGES.redis, 'redis-newest'],
     [IMAGES.redis.replace(/\d+$/, '1'), 'redis-newest'],
     [IMAGES.valkey, 'valkey-newest'],
-    [IMAGES.node, 'node-24'],
+    [IMAGES.node, 'node'],
     ['docker.io/library/redis:8.0.2', 'redis'],
     ['docker.io/library/redis:8.2.2-alpine', 'redis-alpine'],
     ['docker.io/library/redis:alpine3.22', 'redis-alpine'],

@@ -7,8 +7,6 @@ import { callSync } from './support/call.js';
 
 export const HOME = join(import.meta.dirname, '../../..');
 export const MAIN = join(HOME, 'build/main.js');
-/** The Node.js arguments that start the built CLI, with a compile cache for faster startup. */
-export const START = ['--require', join(import.meta.dirname, 'support/compile-cache.cjs'), MAIN];
 
 export interface Run {
   readonly status: number | null;
@@ -31,7 +29,7 @@ export function run(
   const env = { ...inherited, SOURCE_DATE_EPOCH: '1797552000', ...options.env };
   const needsProcess = options.env || options.node || words[0] === 'rehearse' || words.includes('-');
   if (!needsProcess) return callSync(words, cwd, env);
-  const { status, stdout, stderr } = spawnSync(node, [...START, ...words], { cwd, env, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(node, [MAIN, ...words], { cwd, env, encoding: 'utf8' });
   return { status, stdout, stderr };
 }
 

@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import type { MigrationSide, MoverEvent } from '../../../src/contract/mover.js';
 import { clientLabels, selector } from '../../../src/contract/names.js';
 import { MOVER_PROGRAM } from '../../../src/contract/paths.js';
-import { START } from './command.js';
+import { MAIN } from './command.js';
 import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 
 const json = (value: unknown) => ({ out: JSON.stringify(value) });
@@ -94,7 +94,7 @@ test.runIf(process.platform === 'linux').each([
   ['', false],
 ])("prompts on a terminal, and with the answer '%s' cuts over: %s", (answer, expected) => {
   const standIn = new FakeKubectl(cluster());
-  const line = [process.execPath, ...START, 'cutover', 'cache'].map((word) => `'${word}'`).join(' ');
+  const line = [process.execPath, MAIN, 'cutover', 'cache'].map((word) => `'${word}'`).join(' ');
   const options = { cwd: standIn.folder, env: { ...process.env, ...standIn.environment }, input: `${answer}\n` };
   const { stdout } = spawnSync('script', ['--quiet', '--command', line, '/dev/null'], options);
   expect(String(stdout)).toMatch(/Context: production.*Continue\?/s);

@@ -36,7 +36,7 @@ test('a healthy topology has no findings and complete table rows', () => {
 
 test('an outdated version is a warning and does not change the verdict', () => {
   const image = 'docker.io/library/redis:8.2.2';
-  const evaluation = evaluate(observed({ images: [image, image, 'docker.io/library/node:24'] }));
+  const evaluation = evaluate(observed({ images: [image, image, 'docker.io/library/node:26'] }));
   expect(evaluation).toMatchObject({
     verdict: 'healthy',
     findings: [{ kind: 'warning', fix: expect.stringContaining('or newer') }],

@@ -9,12 +9,12 @@ import { topologyText } from '../../../src/cli/init/run.js';
 import { ReadContext } from '../../../src/constructs/schema/read-context.js';
 import { topologyKeys } from '../../../src/constructs/topology/props.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
-import { contents, folderWith, HOME, MAIN, run, START } from './command.js';
+import { contents, folderWith, HOME, MAIN, run } from './command.js';
 
 const ONE = 'memory: 1Gi\nname: one\n';
 
 function runWithInput(words: readonly string[], input: string, cwd = folderWith()) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [...START, ...words], {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...words], {
     cwd,
     input,
     encoding: 'utf8',

@@ -271,7 +271,7 @@ describe('a Helm chart', () => {
 
   it.runIf(hasHelm)('works as a subchart with a condition and the global registry', () => {
     const name = 'n'.repeat(MAX_TOPOLOGY_NAME_LENGTH);
-    const text = 'auth: { generated: {} }\nimages: { node: node:24 }\nbackup: { schedule: "0 3 * * *", to: s3:a }';
+    const text = 'auth: { generated: {} }\nimages: { node: node:26 }\nbackup: { schedule: "0 3 * * *", to: s3:a }';
     const subchart = Object.entries(filesOf(outputFormatOf('helm', false, '1.2.3'), topology(`${name}.yaml`, text)));
     const dependency = { name, version: '*', alias: 'redis', condition: 'redis.enabled' };
     const parent = written({
@@ -292,7 +292,7 @@ describe('a Helm chart', () => {
     expect(render('redis.enabled=false').objects).toEqual([]);
     const plain = render('redis.enabled=true');
     const mirrored = render('redis.enabled=true,global.imageRegistry=mirror.example.com/hub');
-    expect(plain.images).toContain('node:24');
+    expect(plain.images).toContain('node:26');
     expect(mirrored.images).toEqual(
       plain.images.map((image) => `mirror.example.com/hub/${image.replace('docker.io/', '')}`),
     );

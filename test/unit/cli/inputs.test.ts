@@ -9,7 +9,7 @@ import { summarized } from '../../../src/cli/shared/target.js';
 import { clientFacts } from '../../../src/constructs/topology/client-settings.js';
 import { Auth, Profile, RedisSentinel } from '../../../src/index.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
-import { folderWith, run, START } from './command.js';
+import { folderWith, MAIN, run } from './command.js';
 import { FakeKubectl } from './support/fake-kubectl.js';
 
 const SHOP = `
@@ -134,7 +134,7 @@ describe('the output of a cdk8s app', () => {
 
 test('standard input may be manifests or a topology file', () => {
   const client = (input: string) =>
-    spawnSync(process.execPath, [...START, 'client', '-'], { input, encoding: 'utf8' }).stdout;
+    spawnSync(process.execPath, [MAIN, 'client', '-'], { input, encoding: 'utf8' }).stdout;
   expect(client(`name: shop${SHOP}`)).toContain('shop-4.caches.svc');
   expect(client(JSON.stringify(serverSetOf(SHOP)))).toContain('shop-4.caches.svc');
 });

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { folderWith, START } from './command.js';
+import { folderWith, MAIN } from './command.js';
 import { objectsOf } from './diff/topologies.js';
 
 const HEADER = 'apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\n';
@@ -68,7 +68,7 @@ function prune(folder: string, env: NodeJS.ProcessEnv): Promise<string> {
   const own = { HOME: folder, KUBECONFIG: join(folder, '.kube/config'), KUBECTL: 'kubectl', KUBERC: undefined };
   const options = { cwd: folder, env: { ...process.env, ...own, ...env } };
   return new Promise((resolve) => {
-    execFile(process.execPath, [...START, 'prune', 'cache'], options, (_, stdout, stderr) => resolve(stdout + stderr));
+    execFile(process.execPath, [MAIN, 'prune', 'cache'], options, (_, stdout, stderr) => resolve(stdout + stderr));
   });
 }
 

@@ -51,18 +51,6 @@ test.each<[string, Parameters<typeof run>[1]]>([
   expect(synth(options)).toEqual(reference());
 });
 
-/** Paths of other Node.js executables, separated by colons. */
-const OTHER_NODES = (process.env.OTHER_NODES ?? '').split(':').filter((path) => path !== '');
-
-test.skipIf(OTHER_NODES.length === 0)(
-  'the output is byte-identical with the Node.js versions in OTHER_NODES',
-  { tags: 'slow' },
-  () => {
-    const expected = reference();
-    for (const node of OTHER_NODES) expect(synth({ node }), node).toEqual(expected);
-  },
-);
-
 test.each(TOPOLOGIES)('the output for %s is byte-identical with the library in a cdk8s app', (name) => {
   const file = join(HOME, `charts/${name}.yaml`);
   const { props } = parseTopology(file, readFileSync(file, 'utf8'));

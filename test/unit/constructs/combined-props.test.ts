@@ -1,5 +1,5 @@
 import { App, Chart, JsonPatch, Size } from 'cdk8s';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HASH_SUFFIX } from '../../../src/contract/inventory.js';
 import { REDIS_VERSION, VALKEY_VERSION } from '../../../src/contract/versions/images.js';
@@ -33,13 +33,13 @@ const SUBJECTS: readonly (readonly RedisSentinelProps[])[] = [
   [{ images: { node: `node@${digest}`, shell: 'busybox:1' } }, { images: { programs: 'docker.io/shop/programs:1' } }],
   [{ servers: 5 }, { sentinels: Sentinels.separate({ count: 3 }) }],
   [{ memory: Size.gibibytes(2) }, { redisConfig: { hz: 20 } }],
-  [{ auth: Auth.generated({ image: 'node:24' }) }, { auth: Auth.generated({ users: [{ name: 'shop' }] }) }],
+  [{ auth: Auth.generated({ image: 'node:26' }) }, { auth: Auth.generated({ users: [{ name: 'shop' }] }) }],
   [{ tls: Tls.fromSecret() }, { tls: Tls.certManager({ issuer: { name: 'ca' } }) }],
   [{ access: { master: true, read: true } }],
   [{ metrics: { exporter: true, rules: true } }],
   [{ backup: { schedule: '@daily', to: 's3:a', continuous: true } }, { restore: { from: 's3:a/b' } }],
   [{ migrateFrom: ExternalRedis.server('old') }, { allowPlainText: true, standbyOf: { server: 'other' } }],
-  [{ verification: true }, { verification: { image: 'docker.io/library/node:24' } }],
+  [{ verification: true }, { verification: { image: 'docker.io/library/node:26' } }],
   [{ podTemplate: (spec) => ({ ...spec, priorityClassName: 'high' }) }],
 ];
 

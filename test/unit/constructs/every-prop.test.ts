@@ -7,7 +7,7 @@ import { EVERY_PROP } from './topologies.js';
 /** Sets every verification option. */
 const EVERY_OPTION: Required<VerificationOptions> = {
   drill: Drill.switchover({ limit: Duration.seconds(90), writers: 2 }),
-  image: 'registry.example/node:22',
+  image: 'registry.example/node:27',
   compareKeys: 500,
   readyTimeout: Duration.seconds(200),
   ttl: Duration.hours(2),
@@ -42,7 +42,7 @@ describe('a topology that sets every prop', () => {
     expect(new Set(containers.map((container: PlainObject) => container.image))).toEqual(new Set([image]));
     for (const { env } of containers) expect(env).toContainEqual({ name: 'ENGINE', value: 'redis' });
     expect([agent.image, sentinels.spec.template.spec.initContainers[0].image]).toEqual(
-      Array(2).fill('registry.example/node:24'),
+      Array(2).fill('registry.example/node:26'),
     );
     expect(exporterOf(servers).image).toBe('registry.example/exporter:1');
   });
@@ -258,7 +258,7 @@ describe('a topology that sets every prop', () => {
     const { metadata, spec } = synth({ ...EVERY_PROP, verification: EVERY_OPTION }).one('Job');
     const [container] = spec.template.spec.containers;
     expect(metadata.annotations).toMatchObject({ 'kustomize.toolkit.fluxcd.io/force': 'enabled' });
-    expect(container.image).toBe('registry.example/node:22');
+    expect(container.image).toBe('registry.example/node:27');
     expect(spec.ttlSecondsAfterFinished).toBe(7200);
     const asked = Object.fromEntries(container.env.map(({ name, value }: PlainObject) => [name, value]));
     expect(asked).toMatchObject({ MODE: 'switchover', DRILL_LIMIT: '90', DRILL_WRITERS: '2', READY_TIMEOUT: '200' });

@@ -33,7 +33,7 @@ export const EVERY_PROP: Required<
   registry: 'mirror.example',
   defaultCpuLimit: '2',
   images: {
-    node: 'registry.example/node:24',
+    node: 'registry.example/node:26',
     exporter: 'registry.example/exporter:1',
     haproxy: 'registry.example/haproxy:3.2',
     rclone: 'registry.example/rclone:1',

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AGENT_LIMITS } from '../../../src/programs/agent/connections/link.js';
 import { serverInfo } from '../../../src/redis/info.js';

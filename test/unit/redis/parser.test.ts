@@ -148,7 +148,7 @@ function some(random: () => number, depth: number): { bytes: Buffer; reply: Repl
 function cut(bytes: Buffer, random: () => number): Buffer[] {
   const max = random() < 0.5 ? 5 : 2000;
   const pieces: Buffer[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const next = at + 1 + Math.floor(random() * max);
     pieces.push(bytes.subarray(at, next));
     at = next;

@@ -30,7 +30,7 @@ namespace: caches
 masterName: main
 engine: { redis: "8.2.2" }
 registry: mirror.example.com/hub
-images: { redis: "ghcr.io/x/redis:8", node: "ghcr.io/x/node:24", exporter: "ghcr.io/x/exporter:1", haproxy: "ghcr.io/x/haproxy:3", rclone: "ghcr.io/x/rclone:1" }
+images: { redis: "ghcr.io/x/redis:8", node: "ghcr.io/x/node:26", exporter: "ghcr.io/x/exporter:1", haproxy: "ghcr.io/x/haproxy:3", rclone: "ghcr.io/x/rclone:1" }
 servers: 5
 sentinels: { separate: { count: 3, size: 200Mi, storageClass: fast } }
 quorum: 2
@@ -112,7 +112,7 @@ annotations: { contact: shop@example.com }
     defaultCpuLimit: '2',
     images: {
       redis: 'ghcr.io/x/redis:8',
-      node: 'ghcr.io/x/node:24',
+      node: 'ghcr.io/x/node:26',
       exporter: 'ghcr.io/x/exporter:1',
       haproxy: 'ghcr.io/x/haproxy:3',
       rclone: 'ghcr.io/x/rclone:1',

@@ -400,10 +400,28 @@ export const WRONG: readonly Wrong[] = [
       "1:22: 'ttl' must be whole seconds, at least 0, got 1.5 s. Use a value such as 1h, or remove it. Kubernetes does not accept fractions of a second.",
   },
   {
+    topology: 'images: { node: "docker.io/library/node:24.24.0-slim" }',
+    by: 'rules',
+    message:
+      "1:17: 'images.node' must contain Node.js 26 or newer, got 'docker.io/library/node:24.24.0-slim'. Choose a newer image, or remove the setting to use the default one.",
+  },
+  {
+    topology: 'verification: { image: "gcr.io/distroless/nodejs22-debian12" }',
+    by: 'rules',
+    message:
+      "1:24: 'verification.image' must contain Node.js 26 or newer, got 'gcr.io/distroless/nodejs22-debian12'. Choose a newer image, or remove the setting to use the default one.",
+  },
+  {
+    topology: 'auth: { generated: { image: "node:20" } }',
+    by: 'rules',
+    message:
+      "1:29: 'auth.generated.image' must contain Node.js 26 or newer, got 'node:20'. Choose a newer image, or remove the setting to use the default one.",
+  },
+  {
     topology: 'verification: { image: "node latest" }',
     by: 'rules',
     message:
-      "1:24: 'verification.image' must be a valid image reference, got 'node latest'. Write it as registry.example.com/node:24.",
+      "1:24: 'verification.image' must be a valid image reference, got 'node latest'. Write it as registry.example.com/node:26.",
   },
   {
     topology: 'auth: { externalSecret: { store: { name: vault }, remoteKey: a, refreshInterval: 100ms } }',

@@ -14,7 +14,7 @@ import { alternatives, type EntriesOf, either, mapping } from '../../schema/mapp
 import { duration, seconds } from '../../schema/quantities.js';
 import { choice, count, flag, required, text } from '../../schema/value-kind.js';
 import { isWithin, objectNameRules, secretRules, type Violation, violation } from '../../schema/violation.js';
-import { imageRules } from './engine.js';
+import { nodeImageRules } from './engine.js';
 import type { NamingSettings } from './naming.js';
 import type { NetworkSettings } from './network.js';
 import { userKeys, userRules } from './users.js';
@@ -220,5 +220,5 @@ function* generatedRules({ length = 43, image }: GeneratedFields): Generator<Vio
       'Remove it to use the default of 43. Fewer than 22 characters provide less than 128 bits of entropy.',
     );
   }
-  yield* imageRules(['auth', 'generated', 'image'], image, 'node:24');
+  yield* nodeImageRules(['auth', 'generated', 'image'], image);
 }

@@ -5,7 +5,7 @@ import {
   OLDEST_DURABLE_VERSION,
   OLDEST_VERSION,
 } from '../../../contract/engine/engine.js';
-import { REDIS_VERSION, VALKEY_VERSION } from '../../../contract/versions/images.js';
+import { OLDEST_NODE_VERSION, REDIS_VERSION, VALKEY_VERSION } from '../../../contract/versions/images.js';
 import { EXPORTER_IMAGE, HAPROXY_IMAGE, mirrored, NODE_IMAGE, RCLONE_IMAGE } from '../../kube/images.js';
 import { type Alternatives, alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { hasFormat, hasToken } from '../../schema/tokens.js';
@@ -22,7 +22,7 @@ export interface ImageOptions {
    */
   readonly redis?: string;
   /**
-   * The image of the agents and Jobs. It must contain Node.js 20 or newer.
+   * The image of the agents and Jobs. It must contain Node.js 26 or newer.
    * @default - `images.programs` if it is set, otherwise the official image in the version pinned by this release
    */
   readonly node?: string;
@@ -208,10 +208,23 @@ const REFERENCE = /^[a-z0-9]([a-z0-9._/:-]*[a-z0-9])?(:[\w][\w.-]{0,127})?(@sha2
  * Validates an image reference.
  * @param example An image and tag that the error message shows as an example.
  */
-export function* imageRules(path: string[], image: string | undefined, example: string): Generator<Violation> {
+function* imageRules(path: string[], image: string | undefined, example: string): Generator<Violation> {
   if (image === undefined || hasToken(image) || (REFERENCE.test(image) && image.length < 512)) return;
   const rule = `'${path.join('.')}' must be a valid image reference`;
   yield violation(path, rule, image, `Write it as registry.example.com/${example}.`);
+}
+
+/** Matches the major version in the name of an official or a distroless Node.js image, also in a mirror. */
+const NODE_MAJOR = /(?:^|\/)(?:node:(\d+)(?:$|[.@-])|nodejs(\d+)-debian)/;
+
+/** Validates an image that runs the programs. It is accepted if its name does not give the version of Node.js. */
+export function* nodeImageRules(path: string[], image: string | undefined): Generator<Violation> {
+  yield* imageRules(path, image, `node:${OLDEST_NODE_VERSION}`);
+  const [, official, distroless] = NODE_MAJOR.exec(image ?? '') ?? [];
+  if (Number(official ?? distroless) < OLDEST_NODE_VERSION) {
+    const rule = `'${path.join('.')}' must contain Node.js ${OLDEST_NODE_VERSION} or newer`;
+    yield violation(path, rule, image, 'Choose a newer image, or remove the setting to use the default one.');
+  }
 }
 
 function* overrideRules({ engine, registry, images = {} }: EngineProps): Generator<Violation> {
@@ -226,13 +239,14 @@ function* overrideRules({ engine, registry, images = {} }: EngineProps): Generat
       "Write it without 'https://' and without a trailing slash, such as mirror.example.com:5000/docker-hub.",
     );
   }
-  const { nodeDirectory, ...references } = images;
+  const { nodeDirectory, node, ...references } = images;
   if (nodeDirectory !== undefined && !/^(\/[\w.+-]+)+$/.test(nodeDirectory)) {
     yield {
       path: ['images', 'nodeDirectory'],
       message: `'images.nodeDirectory' must be an absolute path such as ${DISTROLESS_NODE_DIR}, got '${nodeDirectory}'. Set it to the directory that contains the node executable.`,
     };
   }
+  yield* nodeImageRules(['images', 'node'], node);
   for (const [key, image] of Object.entries(references)) yield* imageRules(['images', key], image, 'name:tag');
   if (images.redis !== undefined && engine !== undefined && !engine.isOfficial) {
     yield violation(

@@ -5,7 +5,7 @@ import { duration, seconds } from '../../schema/quantities.js';
 import { count, text } from '../../schema/value-kind.js';
 import { isWithin, type Violation } from '../../schema/violation.js';
 import { Drill, type DrillOptions, type VerificationOptions } from '../../verification/verification-options.js';
-import { imageRules } from './engine.js';
+import { nodeImageRules } from './engine.js';
 
 /** The props for the verification Job. */
 export interface VerificationProps {
@@ -80,7 +80,7 @@ export function* verificationRules({ verification }: VerificationSettings): Gene
     };
   }
   if (verification.drill) yield* drillRules(verification.drill);
-  yield* imageRules(['verification', 'image'], verification.image, 'node:24');
+  yield* nodeImageRules(['verification', 'image'], verification.image);
 }
 
 function* drillRules(drill: Drill): Generator<Violation> {

@@ -15,7 +15,6 @@ import {
   probeReply,
   serveHttp,
 } from '../../runtime/http.js';
-import { deferred } from '../../runtime/task.js';
 import type { AgentContext } from '../agent-context.js';
 import { listenHostOf } from '../config/agent-settings.js';
 import type { ActivePasswords } from '../config/config-files.js';
@@ -172,7 +171,7 @@ export class LongPolls {
 
   /** Waits until `recheck()` finds that the result has changed, the timeout expires, or the client's socket closes. */
   async hold(hasChanged: () => boolean, timeoutMs: number, socket: EventEmitter): Promise<void> {
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const check = () => hasChanged() && resolve();
     this.checks.add(check);
     socket.once('close', resolve);

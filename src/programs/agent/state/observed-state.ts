@@ -52,14 +52,7 @@ export interface ObservedServer extends PollState {
  * - `busy`: the server runs a long script that is still allowed to finish.
  */
 export type ServerCondition =
-  | 'recovering'
-  | 'down'
-  | 'stopped'
-  | 'incompatible'
-  | 'loading'
-  | 'running'
-  | 'busy'
-  | 'unresponsive';
+  'recovering' | 'down' | 'stopped' | 'incompatible' | 'loading' | 'running' | 'busy' | 'unresponsive';
 
 /** The result of an agent's test writes to its data volume. */
 export interface DiskHealth {

@@ -84,7 +84,7 @@ export async function* readChunks(path: string, { start, end }: ByteRange): Asyn
   const file = await disk.open(path, 'r');
   try {
     const buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, end - start));
-    for (let position = start; position < end; ) {
+    for (let position = start; position < end;) {
       const { bytesRead } = await file.read(buffer, 0, Math.min(buffer.length, end - position), position);
       if (bytesRead === 0) throw new Error(`${path} was truncated while it was being read`);
       position += bytesRead;

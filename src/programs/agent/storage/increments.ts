@@ -87,7 +87,7 @@ async function checkIncrement(
   let end = 0;
   /** The offset at which the file's original content ends, if the damage is only in its tail. */
   let tailStart = contentEnd;
-  for (let start: number | undefined = 0; start !== undefined; ) {
+  for (let start: number | undefined = 0; start !== undefined;) {
     const result: ScanResult = await scanner.scan(path, { start, end: contentEnd });
     end = result.end;
     readable.push({ start, end });

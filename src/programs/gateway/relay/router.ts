@@ -267,7 +267,7 @@ function kindOfFragment(result: number): CommandKind {
 
 /** Whether these bytes may have any request but a lookup. */
 export function mayWrite(bytes: Buffer): boolean {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     at = request.scan(bytes, at);
     if (at < 0 || kindOf(request) !== 'lookup') return true;
   }
@@ -277,7 +277,7 @@ export function mayWrite(bytes: Buffer): boolean {
 /** Returns the number of replies that a client expects for these bytes, as far as that is certain, and at least 1. */
 export function countRequests(bytes: Buffer): number {
   let count = 0;
-  for (let at = 0; at >= 0 && at < bytes.length; ) {
+  for (let at = 0; at >= 0 && at < bytes.length;) {
     at = request.scan(bytes, at);
     if (at >= 0) count++;
   }

@@ -150,7 +150,7 @@ class SharedConnection {
 
   private receive(bytes: Buffer, length: number): void {
     const { scanner, sharers } = this;
-    for (let at = 0; at < length && !this.wire.socket.destroyed; ) {
+    for (let at = 0; at < length && !this.wire.socket.destroyed;) {
       const start = at;
       const isStart = scanner.isAtBoundary;
       const end = scanner.next(bytes, start, length);

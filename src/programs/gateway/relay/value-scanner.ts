@@ -22,7 +22,7 @@ export class ValueScanner {
 
   /** Returns the index after the end of the current top-level value, or -1 if it continues after `end`. */
   next(bytes: Buffer, start: number, end: number): number {
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       if (this.payload > 0) {
         const skipped = Math.min(this.payload, end - at);
         this.payload -= skipped;

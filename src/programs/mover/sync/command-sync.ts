@@ -151,7 +151,7 @@ class CommandSync implements Sync {
     const { dirty, repairs } = this;
     const request = repairs.requested;
     const refused = new Map<string, string>();
-    for (let left = dirty.size; left > 0; ) {
+    for (let left = dirty.size; left > 0;) {
       const keys = dirty.oldest(Math.min(left, reader.batchSize), (id) => refused.has(id));
       const { copies, info } = await reader.read(keys);
       if (info.get('master_replid') !== this.position.replicationId) throw new Error('The writer has failed over.');
@@ -292,7 +292,7 @@ function joined(parts: readonly Frame[]): Frame {
   if (parts.length === 1) return first;
   const bytes = Buffer.concat(parts.map((part) => part.bytes));
   const bounds: number[] = [];
-  for (let at = bytes.indexOf('\n') + 1; at < bytes.length; ) {
+  for (let at = bytes.indexOf('\n') + 1; at < bytes.length;) {
     const start = bytes.indexOf('\n', at) + 1;
     const end = start + Number.parseInt(bytes.toString('latin1', at + 1, start), 10);
     bounds.push(start, end);

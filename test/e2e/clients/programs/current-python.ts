@@ -2,12 +2,13 @@ import { type Counting, PAUSE_MS, snippetOf } from '../counting.js';
 import { built, isInstalled, sourceOf } from './built.js';
 import { redisPySnippet } from './python.js';
 
-/** A Python that is new enough for Django 6. */
-export const CURRENT_PYTHON = ['python3.14', 'python3.13', 'python3.12'].find(isInstalled);
+const PYTHON = 'python3.15';
+
+export const hasCurrentPython = isInstalled(PYTHON);
 
 /** Installs python/requirements.txt, and returns its folder. */
 function currentPackages(): Promise<string> {
-  const install = [String(CURRENT_PYTHON), '-m', 'pip', 'install', '--target=.', '--requirement=requirements.txt'];
+  const install = [PYTHON, '-m', 'pip', 'install', '--target=.', '--requirement=requirements.txt'];
   return built({ 'requirements.txt': sourceOf('python/requirements.txt') }, install);
 }
 
@@ -15,7 +16,7 @@ function currentPackages(): Promise<string> {
 async function programOf(file: string, snippet: string): Promise<Counting> {
   return {
     files: { 'main.py': sourceOf(`python/${file}`), 'snippet.py': snippet },
-    command: [String(CURRENT_PYTHON), 'main.py', String(PAUSE_MS)],
+    command: [PYTHON, 'main.py', String(PAUSE_MS)],
     environment: { PYTHONPATH: await currentPackages(), DJANGO_SETTINGS_MODULE: 'snippet' },
   };
 }

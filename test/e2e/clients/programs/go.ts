@@ -38,7 +38,7 @@ export class GoRedis {
   static async of(version: string, folder: string): Promise<GoRedis | undefined> {
     mkdirSync(folder, { recursive: true });
     const found = new GoRedis(folder);
-    writeFileSync(join(folder, 'go.mod'), 'module counting\n\ngo 1.24\n');
+    writeFileSync(join(folder, 'go.mod'), 'module counting\n\ngo 1.27\n');
     return found.go('get', `${MODULE}@${version}`).then(
       () => found,
       () => undefined,

@@ -4,8 +4,8 @@ import { built, isInstalled, sourceOf } from './built.js';
 
 export const JEDIS = '8.0.2';
 export const LETTUCE = '7.9.0';
-export const REDISSON = '4.8.0';
-export const SPRING_BOOTS = ['4.2.0', '3.5.16'] as const;
+export const REDISSON = '4.9.0';
+export const SPRING_BOOTS = ['4.2.1', '3.5.16'] as const;
 
 export const hasJava = isInstalled('javac') && isInstalled('mvn');
 
@@ -23,7 +23,7 @@ const SPRING_BEANS = [
 
 /** Downloads the dependencies of some profiles of pom.xml, and returns their class path. */
 async function librariesOf(profiles: string, version: string): Promise<string> {
-  const goal = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies';
+  const goal = 'org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies';
   const options = [`--activate-profiles=${profiles}`, `-Dclient.version=${version}`, '-DoutputDirectory=.'];
   const files = { 'pom.xml': sourceOf('java/pom.xml') };
   return join(await built(files, ['mvn', '--batch-mode', '--quiet', ...options, goal]), '*');
@@ -39,7 +39,15 @@ export async function inJava(
   const libraries = await librariesOf(profiles, version);
   const names = [...classes, 'Counter'].map((name) => `${name}.java`);
   const sources = Object.fromEntries(names.map((name) => [name, sourceOf(`java/${name}`, snippet)]));
-  const folder = await built(sources, ['javac', '-parameters', '-proc:none', '-cp', libraries, ...names]);
+  const folder = await built(sources, [
+    'javac',
+    '--release=25',
+    '-parameters',
+    '-proc:none',
+    '-cp',
+    libraries,
+    ...names,
+  ]);
   return { files: {}, command: [...JVM, '-cp', `${folder}:${libraries}`, classes[0]] };
 }
 

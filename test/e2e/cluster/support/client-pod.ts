@@ -151,7 +151,7 @@ export async function bundle(entry: string): Promise<string> {
     write: false,
     platform: 'node',
     format: 'cjs',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'silent',
   });
   return outputFiles[0]?.text ?? '';

@@ -5,8 +5,8 @@
 //   FAULTS         A command with the subcommands `crash N`, `start N`, `isolate N` and `heal N`, where N is the
 //                  number at the end of a node's name. Without it, tests with node faults are skipped.
 //   IMAGES         A command `IMAGES KIND NAME` that gives the nodes a stand-in for the image NAME, if they cannot
-//                  pull images. The kinds for the default images are `redis-newest`, `valkey-newest` and `node-24`.
-//                  The others are `redis`, `valkey`, their `-alpine` and shell-less `-bare` variants, `node`,
+//                  pull images. The kinds for the default images are `redis-newest`, `valkey-newest` and `node`.
+//                  The others are `redis`, `valkey`, their `-alpine` and shell-less `-bare` variants,
 //                  `node-bare`, `haproxy`, `exporter` and `rclone`. Without it, the tests of `-bare` images are skipped.
 //   GITOPS         A command with the subcommands `up TOOL`, `down TOOL` and `repo NAME`, where TOOL is `argocd` or
 //                  `flux`. `repo` creates a Git repository and prints where to push. Argo CD must be able to run Helm.

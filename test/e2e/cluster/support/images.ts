@@ -5,7 +5,6 @@ import { commandOf, execute } from './environment.js';
 const NEAREST_KINDS = new Map([
   [releaseSeriesOf(IMAGES.redis), 'redis-newest'],
   [releaseSeriesOf(IMAGES.valkey), 'valkey-newest'],
-  [releaseSeriesOf(IMAGES.node), 'node-24'],
 ]);
 
 const provided = new Map<string, Promise<unknown>>();

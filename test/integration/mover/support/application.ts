@@ -36,7 +36,7 @@ export class Application {
 
   private async run(): Promise<void> {
     let last = performance.now();
-    for (let turn = 0; !this.isOver; ) {
+    for (let turn = 0; !this.isOver;) {
       const ok = await this.sides[turn % 2]?.ask('RPUSH', this.key, `${this.acknowledged}`).then(
         () => true,
         () => false,

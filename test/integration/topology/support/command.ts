@@ -7,7 +7,7 @@ import type { Workload } from '../../../../src/cli/shared/kubernetes.js';
 import { CONFIG_DIR } from '../../../../src/contract/paths.js';
 import { type CommandHandler, serveCommands } from '../../../../src/programs/runtime/command-socket.js';
 import { own } from '../../../support/own-processes.js';
-import { type Run, START } from '../../../unit/cli/command.js';
+import { MAIN, type Run } from '../../../unit/cli/command.js';
 import { objectsOf } from './rehearsed.js';
 
 let set: Workload | undefined;
@@ -48,7 +48,7 @@ export function commandFor(rehearsal: Rehearsal) {
     },
     run: (args: readonly string[], input = '') =>
       new Promise<Run>((resolve) => {
-        const child = execFile(process.execPath, [...START, ...args], { cwd, env }, (_, stdout, stderr) =>
+        const child = execFile(process.execPath, [MAIN, ...args], { cwd, env }, (_, stdout, stderr) =>
           resolve({ status: child.exitCode, stdout, stderr }),
         );
         own(child).stdin?.end(input);

@@ -30,7 +30,7 @@ describe('the findings for an edit', () => {
 it.each([
   ['', 'migrateTo: { server: new }'],
   ['', 'standbyOf: { server: west }\nallowPlainText: true'],
-  ['restore: { from: s3:a }', 'restore: { from: s3:a }\nimages: { node: node:26 }'],
+  ['restore: { from: s3:a }', 'restore: { from: s3:a }\nimages: { node: node:27 }'],
   ['', 'pod: { securityContext: { runAsUser: 1000 } }'],
   ['', 'modules: [redisbloom]'],
   [

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compare } from '../../../../src/cli/diff/compare.js';
 import { comparisonText } from '../../../../src/cli/diff/run.js';

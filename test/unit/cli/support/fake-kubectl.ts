@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { folderWith, type Run, START } from '../command.js';
+import { folderWith, MAIN, type Run } from '../command.js';
 import { call } from './call.js';
 
 interface Answer {
@@ -49,7 +49,7 @@ export class FakeKubectl {
   /** Starts the real program, so that the test can send it signals. */
   start(...words: string[]) {
     const env = { ...process.env, ...this.environment };
-    const child = spawn(process.execPath, [...START, ...words], { cwd: this.folder, env });
+    const child = spawn(process.execPath, [MAIN, ...words], { cwd: this.folder, env });
     let stdout = '';
     let stderr = '';
     child.stdout.on('data', (chunk) => {

@@ -1,5 +1,5 @@
 import { Duration, Size } from 'cdk8s';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { amountOf } from '../../../../src/constructs/schema/quantities.js';
 import {

@@ -4,7 +4,6 @@ import { Bridge } from '../../../../src/programs/bridge/bridge.js';
 import { LocalSite } from '../../../../src/programs/bridge/local-site.js';
 import { Replication } from '../../../../src/programs/bridge/replication.js';
 import * as replaceData from '../../../../src/programs/replication/receiving-topology.js';
-import { deferred } from '../../../../src/programs/runtime/task.js';
 import { parseInfo } from '../../../../src/redis/info.js';
 import { PolledConnection } from '../../../../src/redis/polled-connection.js';
 import { siteStatus } from './status.js';
@@ -50,7 +49,7 @@ test('a standby that loses its volumes during a network outage no longer reports
 test('a follow that another command replaces during the dump does not discard the data', async () => {
   const peer = siteStatus('west', { role: 'active', term: 2 });
   const { bridge, save } = startBridge({ site: siteStatus('east', { role: 'fenced', term: 2 }), peer });
-  const dump = deferred<undefined>();
+  const dump = Promise.withResolvers<undefined>();
   const keepDump = vi.spyOn(replaceData, 'prepareReplacement').mockReturnValue(dump.promise);
   await expect.poll(() => bridge.status.peer, SOON).toBeDefined();
   const follow = bridge.submit({ command: 'follow' }, () => {});

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ReplyRewriter, rewriteAddresses } from '../../../../src/programs/gateway/front/reply-rewriter.js';
 import { ProtocolError } from '../../../../src/redis/parser.js';

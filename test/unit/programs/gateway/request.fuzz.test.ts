@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { kindOf } from '../../../../src/programs/gateway/relay/commands.js';
 import { INCOMPLETE, Request } from '../../../../src/programs/gateway/relay/request.js';
@@ -80,7 +80,7 @@ it('finds the end of each reply in chunks of any size', () => {
     const bytes = Buffer.from(values.join(''), 'latin1');
     const scanner = new ValueScanner();
     const found = [];
-    for (let at = 0, start = 0; at < bytes.length; ) {
+    for (let at = 0, start = 0; at < bytes.length;) {
       const limit = Math.min(at + size, bytes.length);
       const end = scanner.next(bytes, at, limit);
       at = end < 0 ? limit : end;

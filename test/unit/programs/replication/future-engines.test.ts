@@ -33,7 +33,7 @@ it.each(['9.2.0', '10.0.0', '27.4.1'])('Valkey %s sends a dump with its newest d
       socket.write(`+FULLRESYNC ${'a'.repeat(40)} 0\r\n`);
       socket.end(isAtLeast(version, release) ? Buffer.concat([Buffer.from(`$${dump.length}\r\n`), dump]) : '');
     });
-    socket.on('data', (chunk) => parser.take(chunk)).on('error', () => {});
+    socket.on('data', (chunk: Buffer) => parser.take(chunk)).on('error', () => {});
   });
   await once(master.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void master.close());

@@ -40,12 +40,7 @@ const HOLD_RESERVE_MS = 38_000;
 const MAX_RESULTS = 4;
 
 type SwitchoverCause =
-  | 'pod-stopping'
-  | 'requested'
-  | 'sentinel-failover'
-  | 'master-unreachable'
-  | 'gateway-down'
-  | 'slow-disk';
+  'pod-stopping' | 'requested' | 'sentinel-failover' | 'master-unreachable' | 'gateway-down' | 'slow-disk';
 
 interface Switchover {
   readonly cause: SwitchoverCause;

@@ -1,5 +1,5 @@
 import { connect } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { type AgentEndpoints, LongPolls, serveEndpoints } from '../../../../../src/programs/agent/http/server.js';
 import { freshAddress } from '../../../../support/agent/addresses.js';

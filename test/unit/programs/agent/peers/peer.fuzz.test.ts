@@ -1,6 +1,6 @@
 // @module-tag slow
 import type { Socket } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { Clock } from '../../../../../src/programs/agent/common/clock.js';
 import { IDENTITY_NAMES } from '../../../../../src/programs/agent/config/member-names.js';

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { DualModeListener } from '../../../../../src/programs/agent/tls/dual-mode-listener.js';
 
@@ -49,7 +49,7 @@ afterAll(() => {
 async function through(pieces: readonly Uint8Array[]): Promise<Buffer> {
   const socket = connect({ host: HOST, port, noDelay: true });
   const came: Buffer[] = [];
-  socket.on('data', (chunk) => came.push(chunk));
+  socket.on('data', (chunk: Buffer) => came.push(chunk));
   for (const piece of pieces) {
     socket.write(piece);
     await new Promise((resolve) => setImmediate(resolve));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { memoryBudget } from '../../../../../../src/constructs/server/memory-budget.js';
 import { ceilingOf, safeMaxmemory } from '../../../../../../src/programs/agent/settings/decide/maxmemory.js';
@@ -40,7 +40,7 @@ describe('with any memory, maxmemory', () => {
     const property = fc.property(anyCache, (cache) => {
       const occupied = ceilingOf(cache) + (cache.limit - ceilingOf(cache)) / 8;
       let current = cache.configured;
-      for (let previous = Infinity; current < previous; ) {
+      for (let previous = Infinity; current < previous;) {
         previous = current;
         current = safeMaxmemory(reading(current, occupied), [], { ...cache, current });
       }
