@@ -57,7 +57,7 @@ it('manifests with the verification Job contain the full licence of ioredis', ()
 it('the package has a notice for everything in the library, the CLI and the programs, and bundles nothing else', () => {
   const inPrograms = new Set(Object.values(PROGRAMS).flatMap(packagesIn));
   expect(packagesIn(read('build/THIRD-PARTY-NOTICES.txt'))).toEqual(
-    [...inPrograms, 'cdk8s-plus-27', 'commander', '@commander-js/extra-typings'].sort(),
+    [...inPrograms, 'cdk8s-plus-27', 'commander'].sort(),
   );
 });
 

@@ -93,7 +93,7 @@ test.each<[string[], RegExp]>([
   [['synth', ''], /^An argument is empty\.\n/],
   [
     ['rehearse', '--keep', 'a.yaml', 'b.yaml'],
-    /^Too many arguments for 'rehearse'\. Expected 1 argument but got 2\.\n/,
+    /^Too many arguments for 'rehearse'\. Expected 1 argument but got 2: a\.yaml, b\.yaml\.\n/,
   ],
   [['client'], /^Missing required argument 'topology'\n/],
   [['client', 'shop'], /^Unknown topology 'shop'\. Pass a file or one of: one\.\n/],

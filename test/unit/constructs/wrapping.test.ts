@@ -100,7 +100,7 @@ describe.each(['Token', 'TfToken'])('a %s', (kind) => {
       name: 'cache',
       namespace: of('shop'),
       registry: `${of('123')}.dkr.ecr.${of('eu-west-1')}.amazonaws.com`,
-      images: { node: `${of('registry.example/node')}:24` },
+      images: { node: `${of('registry.example/node')}:26` },
       labels: { stack: of('blue') },
       auth: Auth.fromSecret(of('password'), { key: of('key') }),
       tls: Tls.fromSecret(of('certificate')),
