@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
 import { within } from './support/environment.js';
-import { LOST_IN_FLIGHT, type MasterFault, POD_DELETED, SIGKILL, TIMES, underLoad } from './support/faults.js';
+import { type MasterFault, POD_DELETED, SIGKILL, TIMES, underLoad } from './support/faults.js';
 import { median } from './support/figures.js';
 import { START_LIMIT } from './support/start.js';
 import { synthesized } from './support/synth.js';
@@ -28,12 +28,11 @@ describe('a topology with TLS', () => {
       await encrypted.healthy(30);
     }));
 
-  it('recovers from a killed master within 0.6 s, and loses only unconfirmed in-flight writes', () =>
+  it('recovers from a killed master within 0.6 s, and loses no write', () =>
     withDiagnostics([encrypted], async () => {
       const limit = within(600);
-      const { report, lostEach } = await underLoad(encrypted, SIGKILL, { times: TIMES, limit });
-      expect(report.lostConfirmed).toEqual([]);
-      expect(Math.max(...lostEach)).toBeLessThanOrEqual(LOST_IN_FLIGHT);
+      const { report } = await underLoad(encrypted, SIGKILL, { times: TIMES, limit });
+      expect(report.lost).toEqual([]);
       expect(median(outages(report))).toBeLessThanOrEqual(limit);
     }));
 

@@ -3,16 +3,7 @@ import type { HistoryEntry } from '../../support/load/history.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
 import { canControlNodes, within } from './support/environment.js';
-import {
-  AGENT_GONE,
-  LOST_IN_FLIGHT,
-  type MasterFault,
-  NODE_CRASH,
-  nodeOf,
-  POD_DELETED,
-  SIGKILL,
-  underLoad,
-} from './support/faults.js';
+import { AGENT_GONE, type MasterFault, NODE_CRASH, nodeOf, POD_DELETED, SIGKILL, underLoad } from './support/faults.js';
 import { isReady, type Pod } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 import { startTimed } from './support/start.js';
@@ -78,12 +69,11 @@ describe('a client of the master Service', () => {
     { fault: SIGKILL, limit: within(600 + PROXY_MS) },
     { fault: POD_DELETED, limit: within(300 + PROXY_MS) },
   ]) {
-    it(`recovers about as fast as a Sentinel client, loses no confirmed write, and never reaches a replica: ${fault.name}`, () =>
+    it(`recovers about as fast as a Sentinel client, loses no write, and never reaches a replica: ${fault.name}`, () =>
       withDiagnostics([observed], async () => {
-        const { report, lostEach, masters, history } = await throughService(fault, limit);
+        const { report, masters, history } = await throughService(fault, limit);
         expect(masters[1]).not.toBe(masters[0]);
-        expect(report.lostConfirmed).toEqual([]);
-        expect(Math.max(...lostEach)).toBeLessThanOrEqual(fault === SIGKILL ? LOST_IN_FLIGHT : 0);
+        expect(report.lost).toEqual([]);
         expect(report.outages[0]?.ms).toBeLessThanOrEqual(limit);
         expect(refusals(history)).toBe(0);
       }));

@@ -129,11 +129,11 @@ export interface SeriesProps {
 }
 
 /**
- * The number of acknowledged but unconfirmed writes that one SIGKILL can lose.
+ * The number of acknowledged but unconfirmed writes that one SIGKILL can lose in `async` and `cache`.
  *
  * Redis executes all pending commands, and sends all replies but one before it sends the writes to its replicas. For
  * four SETs, strace showed three replies, the replication stream, and then the fourth reply. A kill between these
- * system calls loses up to all but one of the in-flight writes. Clients that cannot accept this must use WAIT.
+ * system calls loses up to all but one of the in-flight writes. Clients that cannot accept this must use `durable`.
  */
 export const LOST_IN_FLIGHT = WRITERS - 1;
 
