@@ -1,5 +1,5 @@
 #!/bin/sh
-# Usage: tools/prerequisites.sh [engine|tests|quick|all|machines|java|without-conda]
+# Usage: tools/prerequisites.sh [engine|tests|quick|all|machines|maven|without-conda]
 #
 # Installs the programs that a rehearsal (a local run of a topology) or the tests need. Both require redis-server, and
 # the tests also require BusyBox. The other test dependencies are optional: valkey-server, shellcheck, strace, haproxy,
@@ -8,7 +8,7 @@
 # `quick` installs only those with which `npm test` checks the README's promises.
 # `engine` prints `redis` or `valkey`, whichever has a supported version that is installed or can be installed.
 # `machines` installs the Debian packages for the tests with sick disks and bad links (test/support/machines).
-# `java` installs a JDK and Maven, for the tests of the Java clients.
+# `maven` installs Maven, for the tests of the Java clients.
 # `without-conda` installs the Debian packages that the checks use if they cannot install their pinned programs.
 #
 # Missing programs are installed with apt-get (as root, or with passwordless sudo) or with brew. If nothing is missing,
@@ -39,8 +39,7 @@ main() {
     need_packages gcc libc6-dev libfuse3-dev libnetfilter-queue-dev e2fsprogs nftables iptables
     return
   fi
-  if [ "$scope" = java ]; then
-    want javac default-jdk-headless openjdk
+  if [ "$scope" = maven ]; then
     want mvn maven maven
     return
   fi

@@ -56,7 +56,10 @@ const INSTALLERS = {
   },
   'quick-packages': () => run('sh', 'tools/prerequisites.sh', 'quick'),
   'all-packages': () => run('sh', 'tools/prerequisites.sh', 'all'),
-  java: () => run('sh', 'tools/prerequisites.sh', 'java'),
+  java(env) {
+    link(env, 'openjdk=25.0.2', 'java');
+    run('sh', 'tools/prerequisites.sh', 'maven');
+  },
   python: (env) => link(env, 'python=3.15.1', 'python3.15'),
   'machine-packages': () => run('sh', 'tools/prerequisites.sh', 'machines'),
 };

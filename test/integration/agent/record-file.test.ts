@@ -12,7 +12,7 @@ const RECORD = recordOf(5, 0);
 function volume() {
   const dir = temporary();
   const file = new RecordFile(dir);
-  // A RecordFile never closes its handle, and Node.js 25 or later throws an error if it collects an open one.
+  // A RecordFile never closes its handle, and Node.js throws an error if it collects an open one.
   onTestFinished(async () => {
     const handle = await file.prepare().catch(() => undefined);
     await handle?.close();
