@@ -12,6 +12,8 @@ import {
 
 /** Props of a topology that starts in the receiving phase. A rehearsal runs no mover, so the source is never contacted. */
 export const RECEIVING = { migrateFrom: ExternalRedis.server('source.example.com') };
+/** The props of a topology that a mover may copy. */
+export const MIGRATE_TO = { migrateTo: ExternalRedis.server('target.example.com') };
 
 /** A busy test process can reuse an idle connection that the agent has already closed, which would fail the request. */
 const NO_KEEP_ALIVE = { connection: 'close' };

@@ -72,7 +72,11 @@ describe.skipIf(!hasRclone)('two copies of the volumes, with the same name and n
   test('get separate folders from the backup program', { tags: 'long' }, async () => {
     const [{ real }, { rehearsal }] = await Promise.all([
       realStore(),
-      healthyRehearsal({ auth: Auth.none(), allowInsecureAuth: true }),
+      healthyRehearsal({
+        auth: Auth.none(),
+        allowInsecureAuth: true,
+        backup: { schedule: '0 3 * * *', to: 's3:bucket' },
+      }),
     ]);
     const bucket = { RCLONE_SOCKET: real.socket, FOLDER: 's3:bucket/cache', KEEP: '1' };
     for (const ORIGIN_SERVICES of ['127.0.0.2,127.0.0.3', '127.0.0.4,127.0.0.5', '127.0.0.4,127.0.0.5'])

@@ -10,7 +10,7 @@ import { SOON, startSites } from './sites.js';
 
 const TIMEOUT = { timeout: 300_000 };
 const PROFILES = [
-  ['async', {}],
+  ['async', { profile: Profile.ASYNC }],
   ['durable', { profile: Profile.DURABLE }],
 ] as const;
 

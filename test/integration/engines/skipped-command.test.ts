@@ -36,7 +36,7 @@ function untilReported(rehearsal: Rehearsal, command: string) {
 }
 
 it.for<[string, RedisSentinelProps]>([
-  ['async', {}],
+  ['async', { profile: Profile.ASYNC }],
   ['cache', { profile: Profile.CACHE }],
   ['durable', { profile: Profile.DURABLE }],
   ['Valkey', { engine: Engine.valkey() }],

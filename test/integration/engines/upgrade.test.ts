@@ -94,7 +94,8 @@ it.for([
     if (!older || !newer) return skip(`ENGINES must list ${from} and ${to}`);
     const { searchPath, upgrade } = installBoth(older, newer);
     const { names, dumps } = await inspect(older);
-    const { rehearsal, master: first } = await healthyRehearsal({ engine: engineOf(newer), profile }, { searchPath });
+    const props = { engine: engineOf(newer), profile, allowHashFieldTtls: true };
+    const { rehearsal, master: first } = await healthyRehearsal(props, { searchPath });
     const { view, servers } = rehearsal;
     const writer = rehearsal.writer({ perSecond: 10 });
     const application = startApplication(rehearsal, names, dumps);

@@ -94,9 +94,6 @@ describe('the restore Job', () => {
       ]);
       await source.ask('SET', 'key', 'value');
       writeFileSync(join(real.folder, 'export.rdb'), await dumpOf(source));
-      // With users, the rehearsal's own password is not the topology's.
-      const passwordFile = join(real.folder, 'password');
-      writeFileSync(passwordFile, SECRET.password);
       rehearsal.start();
       await untilPhase(rehearsal, 'receiving');
       const { log } = await runBackupProgram(
@@ -106,8 +103,6 @@ describe('the restore Job', () => {
           RCLONE_SOCKET: real.socket,
           FOLDER: 's3:bucket',
           [SELECTOR_VARIABLE]: JSON.stringify({ backup: 'export.rdb' }),
-          TOPOLOGY_PASSWORD_FILE: passwordFile,
-          TOPOLOGY_OWN_USER: 'mover',
         },
         30_000,
       );

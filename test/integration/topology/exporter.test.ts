@@ -31,6 +31,7 @@ async function change(rehearsal: Rehearsal): Promise<void> {
 it("the exporter's password file has the pod's current password, before and after a rotation", async () => {
   const { rehearsal } = await startWithOld(METRICS);
   expect(rehearsal.notes).toContain('the exporters are not run');
+  const { serverPort, sentinelPort } = rehearsal.endpoints;
   for (const [password, becomes] of [
     [rehearsal.endpoints.internalPassword, async () => {}],
     [NEW, change],
@@ -40,8 +41,8 @@ it("the exporter's password file has the pod's current password, before and afte
     for (const pod of rehearsal.servers) {
       const address = rehearsal.endpoints.addressOf(pod);
       const expected = {
-        [`redis://exporter@${address}:6379`]: derived,
-        [`redis://exporter@${address}:26379`]: derived,
+        [`redis://exporter@${address}:${serverPort}`]: derived,
+        [`redis://exporter@${address}:${sentinelPort}`]: derived,
       };
       const isSo = () => JSON.stringify(mapOf(rehearsal, pod)) === JSON.stringify(expected);
       await rehearsal.until(isSo, `the file of ${pod} holds another password`);

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Persistence } from '../../../src/constructs/kube/persistence.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { canDropPackets, RehearsalNetwork } from '../../support/rehearsal-network.js';
 import { untilLogged } from './support/agent.js';
 import { crashAll, startAgentFirst } from './support/all-stopped.js';
@@ -27,7 +28,7 @@ describe('a former master is not elected', { tags: 'long' }, () => {
     ['has recorded the failover', true],
     ['had no agent during the failover', false],
   ])('while the pod with the only current volume starts, which %s', async (_, hasAgent) => {
-    const { rehearsal, master: former } = await healthyRehearsal();
+    const { rehearsal, master: former } = await healthyRehearsal({ profile: Profile.ASYNC });
     if (!hasAgent) {
       await untilDownAfterLowered(rehearsal);
       await rehearsal.container('cache-2', 'agent').kill();
@@ -47,7 +48,7 @@ describe('a former master is not elected', { tags: 'long' }, () => {
   });
 
   it.runIf(canDropPackets())('if its partition heals while both other servers restart', async () => {
-    const rehearsal = await rehearsed();
+    const rehearsal = await rehearsed({ profile: Profile.ASYNC });
     const network = new RehearsalNetwork(rehearsal);
     onTestFinished(() => network.close());
     rehearsal.start();
@@ -65,7 +66,10 @@ describe('a former master is not elected', { tags: 'long' }, () => {
 
 /** Fails over a topology that has only empty snapshots. The replica cannot reach the new master until `connect`. */
 async function failOverWithOldSnapshots() {
-  const rehearsal = await rehearsed({ persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) });
+  const rehearsal = await rehearsed({
+    profile: Profile.ASYNC,
+    persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }),
+  });
   const network = new RehearsalNetwork(rehearsal);
   onTestFinished(() => network.close());
   rehearsal.start();

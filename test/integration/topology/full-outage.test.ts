@@ -76,7 +76,7 @@ it.runIf(canDropPackets())(
   'waits for a missing pod if a stale master returns beside a new volume, and their agents connect late',
   { tags: 'long' },
   async () => {
-    const rehearsal = await rehearsed();
+    const rehearsal = await rehearsed({ profile: Profile.ASYNC });
     const network = new RehearsalNetwork(rehearsal);
     onTestFinished(() => network.close());
     rehearsal.start();

@@ -59,7 +59,7 @@ async function addLocalAddresses(rehearsal: Rehearsal): Promise<void> {
 }
 
 const TOPOLOGIES: Record<string, RedisSentinelProps> = {
-  async: {},
+  async: { profile: Profile.ASYNC },
   durable: { profile: Profile.DURABLE },
   ...(hasOpenssl() && { 'durable with TLS': { profile: Profile.DURABLE, tls: Tls.fromSecret() } }),
 };

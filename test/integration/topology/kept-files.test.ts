@@ -13,7 +13,7 @@ import { evaluated } from './support/status.js';
 import { canMount, keptFolders, mountSmall, onVolume, untilCompared } from './support/volume.js';
 
 it('two empty pods wait for the only volume with data', async () => {
-  const { rehearsal, master } = await healthyRehearsal();
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.ASYNC });
   await addKeys(rehearsal, master, 'key', 1000, rehearsal.servers);
   await sleep(1500); // Wait until the replicas have written their files.
   await crashAll(rehearsal);

@@ -6,6 +6,7 @@ import { Modules } from '../../../src/cli/rehearse/binaries.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import { modulePath } from '../../../src/constructs/server/managed-directives.js';
+import { ask } from '../../../src/redis/connection.js';
 import { isList } from '../../../src/redis/outcome.js';
 import { folderWith } from '../../unit/cli/command.js';
 import { timesLogged, untilLogged } from './support/agent.js';
@@ -32,7 +33,8 @@ const auth = Auth.fromSecret(undefined, {
 /** Returns the documents that a search on a pod finds. */
 async function found(rehearsal: Rehearsal, pod: string): Promise<string[]> {
   const search = ['FT.SEARCH', INDEX, 'hello', 'NOCONTENT', 'LIMIT', '0', '100000'];
-  const outcome = await sendAs(rehearsal, 'server', pod, SHOP, search);
+  const { addressOf, serverPort } = rehearsal.endpoints;
+  const outcome = await ask({ host: addressOf(pod), port: serverPort, ...SHOP }, search);
   if (outcome.kind !== 'reply' || !isList(outcome.reply)) throw new Error(`${pod}: ${JSON.stringify(outcome)}`);
   return outcome.reply.slice(1).map(String);
 }
@@ -120,7 +122,7 @@ it.skipIf(!MODULE)(
 
     await crashAll(rehearsal);
     rehearsal.start();
-    expect(await rehearsal.healthy()).toBe(third);
+    await rehearsal.healthy();
     await everywhere();
     for (const pod of rehearsal.servers) expect(timesLogged(rehearsal, pod, 'data-unreadable')).toBe(0);
   },

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration } from 'cdk8s';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { timesLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
 import { epochOf } from './support/master-terms.js';
@@ -60,6 +61,7 @@ it('replaces a master whose whole pod hangs or crashes soon after a failed failo
 it('fails over even if all Sentinels entered TILT just before the master died', async () => {
   const { rehearsal, master } = await healthyRehearsal(
     {
+      profile: Profile.ASYNC,
       failover: { downAfter: Duration.seconds(2), failoverTimeout: Duration.seconds(5) },
       writeSafety: { minReplicasToWrite: 0 },
     },

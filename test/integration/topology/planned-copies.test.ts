@@ -229,7 +229,7 @@ it.for([
 });
 
 it.for<[string, RedisSentinelProps]>([
-  ['async', {}],
+  ['async', { profile: Profile.ASYNC }],
   ['Valkey', { engine: Engine.valkey() }],
 ])('reports the copy of a replica whose lost writes follow a larger message: %s', LONG, async ([, props], { skip }) => {
   skip(props.engine !== undefined && !hasEngine('valkey'), 'Valkey is not installed');
@@ -253,7 +253,7 @@ it.for<[string, RedisSentinelProps]>([
 });
 
 it.for<[string, RedisSentinelProps]>([
-  ['async', {}],
+  ['async', { profile: Profile.ASYNC }],
   ['Valkey', { engine: Engine.valkey() }],
 ])('SENTINEL FAILOVER on an idle topology reports no copy: %s', LONG, async ([, props], { skip }) => {
   skip(props.engine !== undefined && !hasEngine('valkey'), 'Valkey is not installed');

@@ -66,9 +66,13 @@ it('refuses a lone stale pod, advises waiting, and ranks a torn file above a sta
 });
 
 it.each([
-  ['async', {}, 'cache-0'],
+  ['async', { profile: Profile.ASYNC }, 'cache-0'],
   ['durable', { profile: Profile.DURABLE }, 'cache-2'],
-  ['snapshots', { persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) }, 'cache-1'],
+  [
+    'snapshots',
+    { profile: Profile.ASYNC, persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) },
+    'cache-1',
+  ],
 ])(
   'restores a kept copy under a running master, and then the data that it replaced: %s',
   TIMEOUT,
@@ -155,7 +159,7 @@ it('admits a new volume while another pod is missing', TIMEOUT, async () => {
 });
 
 it('recommends the only copy with keys if all files have lost their marks', TIMEOUT, async () => {
-  const { rehearsal, master } = await healthyRehearsal();
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.ASYNC });
   await addKeys(rehearsal, master, 'old', 100, rehearsal.servers);
   await sleep(1000); // Wait until the replicas have written their first files.
   await addKeys(rehearsal, master, 'recent', 50, rehearsal.servers);

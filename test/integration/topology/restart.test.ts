@@ -51,7 +51,7 @@ async function startSlowly(rehearsal: Rehearsal, pod: string): Promise<void> {
 
 for (const [name, props] of [
   ['durable', { profile: Profile.DURABLE }],
-  ['async', {}],
+  ['async', { profile: Profile.ASYNC }],
   ['Valkey', { ...DURABLE, engine: Engine.valkey() }],
 ] as const) {
   it.skipIf('engine' in props && !hasEngine('valkey'))(
@@ -84,6 +84,7 @@ for (const [name, props] of [
 
 it('needs no full sync if the data is persisted as snapshots', LONG, async () => {
   const { rehearsal, master } = await healthyRehearsal({
+    profile: Profile.ASYNC,
     persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }),
   });
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { timesLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
 import { untilDownAfterLowered } from './support/down-after.js';
@@ -99,7 +100,7 @@ it('a promotion by Sentinel is announced to all Sentinels, but a manual REPLICAO
   tags: 'long',
   timeout: 120_000,
 }, async () => {
-  const { rehearsal, master: first } = await healthyRehearsal();
+  const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.ASYNC });
   const replica = rehearsal.servers.find((pod) => pod !== first) as string;
   await rehearsal.view.redis(replica, 'REPLICAOF', 'NO', 'ONE');
   // The Sentinels make it a replica again.

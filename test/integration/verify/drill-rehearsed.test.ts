@@ -30,7 +30,12 @@ test('a switchover logs in to the Sentinels with their own password', async () =
 
 test('a switchover works with two servers and three Sentinels', async () => {
   const { rehearsal, master } = await rehearsed(
-    { servers: 2, writeSafety: { minReplicasToWrite: 0 }, sentinels: Sentinels.separate({ count: 3 }) },
+    {
+      profile: Profile.ASYNC,
+      servers: 2,
+      writeSafety: { minReplicasToWrite: 0 },
+      sentinels: Sentinels.separate({ count: 3 }),
+    },
     Drill.switchover(),
   );
   const { code, output } = await verdict(rehearsal);

@@ -123,7 +123,8 @@ export class RunningMover {
 
   /** Waits for a phase whose text includes `text`. */
   async until(phase: MoverStatus['phase'], text = ''): Promise<this> {
-    await expect.poll(() => this.mover.status, SOON).toMatchObject({ phase, text: expect.stringContaining(text) });
+    const status = () => `${this.mover.status.phase}: ${this.mover.status.text}`;
+    await expect.poll(status, SOON).toSatisfy((line: string) => line.startsWith(`${phase}:`) && line.includes(text));
     return this;
   }
 
