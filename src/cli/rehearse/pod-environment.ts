@@ -14,6 +14,8 @@ export interface PodContext {
    * replaces the DNS name of the pod's Service.
    */
   hostOf(pod: string): string;
+  /** The variables that every container gets in addition to those of its spec. */
+  readonly variables?: Readonly<Record<string, string>>;
 }
 
 /** Matches a Service's fully qualified DNS name and captures the Service's name and any port. */
@@ -44,7 +46,7 @@ export function environmentOf(
   const mapped = Object.entries(environment).map(([name, value]) => [name, mapPaths(toAddresses(value, context))]);
   const own = { BIND: context.address, LOCAL: context.address };
   const present = Object.entries(own).filter(([name]) => name in environment);
-  return { ...Object.fromEntries(mapped), ...Object.fromEntries(present) };
+  return { ...context.variables, ...Object.fromEntries(mapped), ...Object.fromEntries(present) };
 }
 
 function valueOfVariable(variable: EnvVar, container: ContainerSpec, { plan, manifest, address }: PodContext): string {

@@ -38,6 +38,8 @@ export interface RehearsalOptions {
    * @default false
    */
   readonly named?: boolean;
+  /** Environment variables to add to every container. @default - none */
+  readonly variables?: Readonly<Record<string, string>>;
   /** The pods' addresses, which must belong to this machine. @default - a free block of IPv4 loopback addresses */
   readonly addresses?: AddressBlock;
   /** The shell that runs the containers' scripts. @default 'system' */
@@ -387,10 +389,10 @@ export class Rehearsal {
 
   private podOf(plan: PodPlan): LocalPod {
     const { addressOf, secret, modules } = this;
-    const { named, backoffMs = [0, 1000], enforceLimits = false } = this.options;
+    const { named, variables, backoffMs = [0, 1000], enforceLimits = false } = this.options;
     const hostOf = (pod: string) => (named ? nameOf(addressOf(pod)) : addressOf(pod));
     return new LocalPod(
-      { plan, manifest: this.applied, address: addressOf(plan.name), addressOf, hostOf },
+      { plan, manifest: this.applied, address: addressOf(plan.name), addressOf, hostOf, variables },
       join(this.folder, plan.name),
       { ...this.binaries, secret, modules, backoffMs, enforceLimits },
     );

@@ -20,7 +20,7 @@ async function expectWrite({ view }: Rehearsal, pod: string): Promise<void> {
 it.for<[string, RedisSentinelProps, string[]]>([
   ['durable', { profile: Profile.DURABLE }, APPEND],
   ['cache', { profile: Profile.CACHE }, IN_SCRIPT],
-  ['snapshots', { persistence: Persistence.of({ snapshots: { save: ['900 1'] } }) }, APPEND],
+  ['snapshots', { profile: Profile.ASYNC, persistence: Persistence.of({ snapshots: { save: ['900 1'] } }) }, APPEND],
 ])(
   'a replica that rejects a command restarts once, and gets the write in a full sync: %s',
   { timeout: 120_000 },

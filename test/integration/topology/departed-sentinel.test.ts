@@ -35,7 +35,7 @@ it('a Sentinel forgets a Sentinel that has left', async () => {
 
 it('separate Sentinels restart one at a time', async () => {
   const { rehearsal, master } = await healthyRehearsal(
-    { sentinels: Sentinels.separate({ count: 3 }) },
+    { profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) },
     { named: true },
   );
   const pods = rehearsal.sentinels.slice(0, 2);
@@ -61,7 +61,7 @@ it('a Sentinel that has left does not block the removal of its replica', async (
   const { endpoints, view } = rehearsal;
   const replica = await bareServer(PROGRAMS[0] as Program, '--replica-priority', '0');
   await replica.ask('CONFIG', 'SET', ...Object.entries(replicaLogin(rehearsal)).flat());
-  await replica.ask('REPLICAOF', endpoints.addressOf(master), String(endpoints.redisPort));
+  await replica.ask('REPLICAOF', endpoints.addressOf(master), String(endpoints.serverPort));
   await expect.poll(() => view.replicasSeenBy(POD), SOON).toHaveLength(3);
   await announceDepartedSentinel(rehearsal);
   await replica.end();

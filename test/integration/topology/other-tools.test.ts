@@ -37,7 +37,7 @@ it('the Sentinels forget a foreign replica that has left', { timeout: 420_000 },
   const { endpoints, sentinels, view } = rehearsal;
   const foreign = await bareServer(PROGRAMS[0] as Program, '--replica-priority', '0');
   await foreign.ask('CONFIG', 'SET', ...Object.entries(replicaLogin(rehearsal)).flat());
-  await foreign.ask('REPLICAOF', endpoints.addressOf(master), String(endpoints.redisPort));
+  await foreign.ask('REPLICAOF', endpoints.addressOf(master), String(endpoints.serverPort));
   for (const pod of sentinels) await expect.poll(() => view.replicasSeenBy(pod), SOON).toHaveLength(3);
   await foreign.end();
   for (const pod of [...sentinels].reverse()) {

@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { Auth } from '../../../src/constructs/auth/auth.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { hasEngine } from '../../support/agent/engine.js';
@@ -16,6 +17,7 @@ it.skipIf(!hasOpenssl() || !hasEngine('valkey'))(
   'TLS can be enabled on Valkey with ACL users and separate Sentinel pods',
   async () => {
     const props = {
+      profile: Profile.ASYNC,
       engine: Engine.valkey(),
       auth: Auth.fromSecret(undefined, { users: USERS }),
       verification: true,

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { App, Chart } from 'cdk8s';
 import { Rehearsal, type RehearsalOptions } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
@@ -5,6 +6,9 @@ import type { RedisSentinelProps } from '../../../../src/constructs/topology/pro
 import { RedisSentinel } from '../../../../src/constructs/topology/redis-sentinel.js';
 import { withFile } from '../../../support/patched-agent.js';
 import { closeAfterTest } from '../../../support/test-cleanup.js';
+import './hexadecimal-hosts.cjs';
+
+const WITH_HOST_NAMES = { NODE_OPTIONS: `--require "${join(import.meta.dirname, 'hexadecimal-hosts.cjs')}"` };
 
 export interface AgentContext extends RehearsalOptions {
   /** Overrides for environment variables that the manifest sets. */
@@ -31,7 +35,10 @@ export async function rehearsed(props?: RedisSentinelProps, testContext: AgentCo
   const { environment = {}, secret, agent, ...options } = testContext;
   const objects = objectsOf(props).map((object) => withEnvironment(object, environment));
   if (secret) objects.splice(0, objects.length, ...withSecret(objects, secret));
-  const rehearsal = await Rehearsal.create(agent ? withFile(objects, 'agent.cjs', agent) : objects, options);
+  const rehearsal = await Rehearsal.create(agent ? withFile(objects, 'agent.cjs', agent) : objects, {
+    ...(options.named && { variables: WITH_HOST_NAMES }),
+    ...options,
+  });
   closeAfterTest(rehearsal);
   return rehearsal;
 }

@@ -66,7 +66,7 @@ export function permissions(engine: Engine, skip = false): void {
   );
 
   it.skipIf(skip)("without agents, the `sentinel` user's permissions suffice for a failover", async () => {
-    const { rehearsal, master } = await startWithUsers({ engine });
+    const { rehearsal, master } = await startWithUsers({ engine, profile: Profile.ASYNC });
     await forget(rehearsal);
     await untilDownAfterLowered(rehearsal);
     for (const pod of rehearsal.servers) rehearsal.signalAgent(pod, 'SIGSTOP');

@@ -66,7 +66,8 @@ export const REFUSED_BY_SERVERS: readonly Tried[] = [
   {
     who: 'verification',
     commands: [
-      'GET shop:a',
+      'SET shop:a 1',
+      'DEL shop:a',
       'CONFIG SET dir /tmp',
       'SHUTDOWN',
       'ACL LIST',
