@@ -16,7 +16,7 @@ const VALKEY = PROGRAMS.some(({ name }) => name.startsWith('valkey'));
 
 const PERSISTENCE: [string, RedisSentinelProps][] = [
   ['an append-only file', {}],
-  ['snapshots', { persistence: Persistence.of({ snapshots: { save: ['1 1'] } }) }],
+  ['snapshots', { profile: Profile.ASYNC, persistence: Persistence.of({ snapshots: { save: ['1 1'] } }) }],
 ];
 
 /** The first command creates a key without replicating that, so the second fails on every replica. */

@@ -53,7 +53,7 @@ describe('an in-place restore', () => {
 
   it.each<[string, RedisSentinelProps]>([
     ['durable', { profile: Profile.DURABLE }],
-    ['separate Sentinels', { sentinels: Sentinels.separate({ count: 3 }) }],
+    ['separate Sentinels', { profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) }],
   ])(
     'keeps the old data until the whole dump has arrived, and resumes after a power cut (%s)',
     { tags: 'long' },
@@ -135,7 +135,10 @@ describe('an in-place restore', () => {
   });
 
   it('is not undone by a server that has missed it, if no other file has a mark', { tags: 'long' }, async () => {
-    const [{ rehearsal, master: absent }, backup] = await Promise.all([withOldData(), backupWithKeys(2)]);
+    const [{ rehearsal, master: absent }, backup] = await Promise.all([
+      withOldData({ profile: Profile.ASYNC }),
+      backupWithKeys(2),
+    ]);
     const options = await inPlaceOptions(rehearsal, backup);
     await rehearsal.crashPod(absent);
     await rehearsal.masterOtherThan(absent);

@@ -187,7 +187,7 @@ async function readAs({ rehearsal, master, replica }: Topology, { user, values: 
 }
 
 it.for<[string, 'redis' | 'valkey', RedisSentinelProps]>([
-  ['async', 'redis', {}],
+  ['async', 'redis', { profile: Profile.ASYNC }],
   ['durable', 'valkey', { profile: Profile.DURABLE, engine: Engine.valkey() }],
 ])(
   'during a rotation, each credential opens and reveals only what is documented: %s on %s',

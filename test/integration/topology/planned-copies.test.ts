@@ -31,9 +31,10 @@ const THROUGH_RELAY = {
   from: 'master as string, String(settings.serverPort)',
   to: `master as string, String(readText(settings.runDir + '/hand-over.asked') === undefined ? settings.serverPort : ${RELAY_PORT})`,
 };
-const SNAPSHOTS = { persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) };
+const ASYNC = { profile: Profile.ASYNC };
+const SNAPSHOTS = { ...ASYNC, persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) };
 const VARIANTS: [string, RedisSentinelProps][] = [
-  ['durable', { profile: Profile.DURABLE }],
+  ['async', ASYNC],
   ['snapshots', SNAPSHOTS],
   ['Valkey', { engine: Engine.valkey() }],
 ];
@@ -147,7 +148,7 @@ async function switchBackAndForth(rehearsal: Rehearsal, one: string, other: stri
 }
 
 it.for<[string, RedisSentinelProps, 'master' | 'replica']>([
-  ['a replica', {}, 'replica'],
+  ['a replica', ASYNC, 'replica'],
   ['a durable master', { profile: Profile.DURABLE }, 'master'],
   ['a replica with snapshots', SNAPSHOTS, 'replica'],
 ])('reports no copy of %s that returns after four switchovers', LONG, async ([, props, role]) => {
@@ -176,7 +177,7 @@ const STALLS_BEFORE_DEMOTION = {
 };
 
 it('reports the copy of a master that has written after its switchover, and rewritten its AOF', LONG, async () => {
-  const props = { writeSafety: { minReplicasToWrite: 0 } };
+  const props = { ...ASYNC, writeSafety: { minReplicasToWrite: 0 } };
   const agent = await patchedAgent(STALLS_AFTER_PROMISE, STALLS_BEFORE_DEMOTION);
   const { rehearsal, master, replica } = await started(props, agent);
   const { view } = rehearsal;
@@ -212,7 +213,7 @@ it.for([
   ['at once', false],
   ['after four switchovers', true],
 ])('reports the copy of an idle replica with lost writes that returns %s', LONG, async ([, isLate]) => {
-  const { rehearsal, master, replica, other } = await started();
+  const { rehearsal, master, replica, other } = await started(ASYNC);
   await untilMarked(rehearsal);
   await writeWithout(rehearsal, master, replica, other);
   await sleep(2500); // Wait for a mark.
@@ -229,8 +230,8 @@ it.for([
 });
 
 it.for<[string, RedisSentinelProps]>([
-  ['async', { profile: Profile.ASYNC }],
-  ['Valkey', { engine: Engine.valkey() }],
+  ['Redis', ASYNC],
+  ['Valkey', { ...ASYNC, engine: Engine.valkey() }],
 ])('reports the copy of a replica whose lost writes follow a larger message: %s', LONG, async ([, props], { skip }) => {
   skip(props.engine !== undefined && !hasEngine('valkey'), 'Valkey is not installed');
   const { rehearsal, master, replica, other } = await started(props);
@@ -253,8 +254,8 @@ it.for<[string, RedisSentinelProps]>([
 });
 
 it.for<[string, RedisSentinelProps]>([
-  ['async', { profile: Profile.ASYNC }],
-  ['Valkey', { engine: Engine.valkey() }],
+  ['Redis', ASYNC],
+  ['Valkey', { ...ASYNC, engine: Engine.valkey() }],
 ])('SENTINEL FAILOVER on an idle topology reports no copy: %s', LONG, async ([, props], { skip }) => {
   skip(props.engine !== undefined && !hasEngine('valkey'), 'Valkey is not installed');
   const { rehearsal, master } = await started(props);
@@ -264,7 +265,7 @@ it.for<[string, RedisSentinelProps]>([
 });
 
 it('SENTINEL FAILOVER under writes reports a copy, because it loses some', LONG, async () => {
-  const { rehearsal, master } = await started();
+  const { rehearsal, master } = await started(ASYNC);
   const writer = rehearsal.writer({ perSecond: 500 });
   await acknowledged(rehearsal, writer, 100);
   await failOver(rehearsal, master);

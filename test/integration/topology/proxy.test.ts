@@ -108,8 +108,10 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
     expect(plain.connections).toBe(connections);
 
     for (const pod of rehearsal.servers.filter((pod) => pod !== master)) rehearsal.freeze(pod);
-    await rehearsal.until(async () => (await state('master')) === 'MAINT', 'the proxy routes to the isolated master');
     await rehearsal.until(() => plain.connections > connections, 'its client was not cut off');
+    const acknowledged = plain.acks.length;
+    await sleep(2000);
+    expect(plain.acks).toHaveLength(acknowledged);
     for (const pod of rehearsal.servers.filter((pod) => pod !== master)) rehearsal.thaw(pod);
     await rehearsal.healthy();
     await writesOn('after the partition');

@@ -137,7 +137,11 @@ it.each([
 });
 
 it('the Job reports a separate Sentinel that rejects hello messages, until it accepts them', TIMEOUT, async () => {
-  const props = { sentinels: Sentinels.separate({ count: 3 }), auth: Auth.fromSecret(undefined, { users: USERS }) };
+  const props = {
+    profile: Profile.ASYNC,
+    sentinels: Sentinels.separate({ count: 3 }),
+    auth: Auth.fromSecret(undefined, { users: USERS }),
+  };
   const { rehearsal } = await healthyRehearsal(props, { secret: SECRET });
   const pod = 'cache-sentinel-1';
   await rehearsal.view.sentinel(pod, 'ACL', 'SETUSER', 'agent', '-publish');

@@ -22,6 +22,8 @@ const WATCHED: RedisSentinelProps = {
   memory: Size.mebibytes(128),
   metrics: { monitor: { kind: 'PodMonitor', interval: Duration.seconds(30) }, rules: true },
 };
+/** The agent and the gateway of each pod. */
+const TARGETS = 6;
 
 /** Waits for an alert to fire, removes its cause with `end`, and waits for it to resolve. */
 async function firesFor(prometheus: RehearsedPrometheus, rehearsal: Rehearsal, alert: string, end: () => unknown) {
@@ -44,7 +46,7 @@ describe.runIf(PROMETHEUS)(
       const led = async () => (await proxy.states('master'))[master] === 'UP';
       await rehearsal.until(led, 'the proxy does not know the master');
       const prometheus = new RehearsedPrometheus(rehearsal, objects as PlainObject[], proxy);
-      await rehearsal.until(async () => (await prometheus.query('up == 1')).length === 4, 'not all are read');
+      await rehearsal.until(async () => (await prometheus.query('up == 1')).length === TARGETS + 1, 'not all are read');
       expect(await prometheus.firing('1m')).toEqual([]);
 
       // The proxy reaches no agent, but the servers keep running.
@@ -56,7 +58,7 @@ describe.runIf(PROMETHEUS)(
 
     it("the Sentinels disagree while the master's agent is stopped", async () => {
       const { rehearsal, master } = await healthyRehearsal(WATCHED);
-      const prometheus = await reading(rehearsal, WATCHED, 3);
+      const prometheus = await reading(rehearsal, WATCHED);
       const { endpoints, view } = rehearsal;
       const [other = '', wrong = ''] = rehearsal.servers.filter((pod) => pod !== master);
       // The agent would repair the disagreement.
@@ -86,7 +88,7 @@ describe.runIf(PROMETHEUS)(
         persistence: Persistence.of({ appendOnly: {}, snapshots: {} }),
       };
       const { rehearsal, master } = await healthyRehearsal(props);
-      const prometheus = await reading(rehearsal, props, 3);
+      const prometheus = await reading(rehearsal, props);
       const [pod = ''] = rehearsal.servers.filter((name) => name !== master);
       const folder = onVolume(rehearsal, pod, 'redis/appendonlydir');
       const snapshot = onVolume(rehearsal, pod, 'redis/dump.rdb');
@@ -122,7 +124,7 @@ describe.runIf(PROMETHEUS)(
       mountSmall(onVolume(rehearsal, pod), '64m');
       rehearsal.start();
       await rehearsal.healthy();
-      const prometheus = await reading(rehearsal, WATCHED, 3);
+      const prometheus = await reading(rehearsal, WATCHED);
       const fill = onVolume(rehearsal, pod, 'left-behind');
       writeFileSync(fill, Buffer.alloc(57 << 20));
       await firesFor(prometheus, rehearsal, 'VolumeFilling', () => rmSync(fill));
@@ -131,7 +133,7 @@ describe.runIf(PROMETHEUS)(
     it.skipIf(!hasOpenssl())('the certificate expires soon, or the certificate in the Secret is invalid', async () => {
       const props = { ...WATCHED, tls: Tls.fromSecret() };
       const { rehearsal } = await healthyRehearsal(props);
-      const prometheus = await reading(rehearsal, props, 3);
+      const prometheus = await reading(rehearsal, props);
       const renewed = (...how: Parameters<Rehearsal['renewCertificate']>) => {
         rehearsal.renewCertificate(...how);
         for (const pod of rehearsal.pods) rehearsal.refreshSecret(pod);
@@ -149,10 +151,10 @@ describe.runIf(PROMETHEUS)(
 );
 
 /** Starts Prometheus, waits until all targets are up, and expects no alert. */
-async function reading(rehearsal: Rehearsal, props: RedisSentinelProps, targets: number) {
+async function reading(rehearsal: Rehearsal, props: RedisSentinelProps) {
   const prometheus = new RehearsedPrometheus(rehearsal, objectsOf(props) as PlainObject[]);
-  const all = async () => (await prometheus.query('up == 1')).length === targets;
-  await rehearsal.until(all, `not ${targets} are read`, { everyMs: 200 });
+  const all = async () => (await prometheus.query('up == 1')).length === TARGETS;
+  await rehearsal.until(all, 'not all are read', { everyMs: 200 });
   expect(await prometheus.firing('1m')).toEqual([]);
   return prometheus;
 }

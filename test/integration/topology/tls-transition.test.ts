@@ -43,20 +43,21 @@ async function forms({ view, endpoints }: Rehearsal): Promise<string[]> {
 }
 
 it.skipIf(!hasOpenssl())(
-  'enabling and disabling TLS under load with the documented steps loses no write',
+  'async turns TLS on and off under load, and loses no write',
   async () => {
-    const { rehearsal } = await healthyRehearsal({}, { named: true });
+    const props = { profile: Profile.ASYNC };
+    const { rehearsal } = await healthyRehearsal(props, { named: true });
     expect([await admitting(rehearsal), await forms(rehearsal)]).toEqual([{ plain: 6, tls: 0 }, ['address']]);
     const plain = rehearsal.writer({ tls: false });
     await acknowledged(rehearsal, plain, 50);
 
-    await enter(rehearsal, 'accept');
+    await enter(rehearsal, 'accept', props);
     expect([await admitting(rehearsal), await forms(rehearsal)]).toEqual([{ plain: 6, tls: 6 }, ['address']]);
     const secure = rehearsal.writer({ tls: true, keys: 'secure:' });
     await acknowledged(rehearsal, secure, 50);
     await acknowledged(rehearsal, plain, 50);
 
-    await enter(rehearsal, 'prefer');
+    await enter(rehearsal, 'prefer', props);
     await rehearsal.until(async () => `${await forms(rehearsal)}` === 'name', 'clients are told addresses', {
       timeoutMs: 120_000,
     });
@@ -65,17 +66,17 @@ it.skipIf(!hasOpenssl())(
     await acknowledged(rehearsal, plain, 50);
     expect(await plain.report()).toMatchObject({ lost: 0 });
 
-    await enter(rehearsal, 'only');
+    await enter(rehearsal, 'only', props);
     expect([await admitting(rehearsal), await forms(rehearsal)]).toEqual([{ plain: 0, tls: 6 }, ['name']]);
     await acknowledged(rehearsal, secure, 50);
 
-    await enter(rehearsal, 'prefer');
+    await enter(rehearsal, 'prefer', props);
     const back = rehearsal.writer({ tls: false, keys: 'back:' });
     await acknowledged(rehearsal, back, 50);
     expect(await secure.report()).toMatchObject({ lost: 0 });
-    await enter(rehearsal, 'accept');
+    await enter(rehearsal, 'accept', props);
     expect(await forms(rehearsal)).toEqual(['address']);
-    await enter(rehearsal, 'none');
+    await enter(rehearsal, 'none', props);
     expect([await admitting(rehearsal), await forms(rehearsal)]).toEqual([{ plain: 6, tls: 0 }, ['address']]);
     expect(await back.report()).toMatchObject({ lost: 0 });
     expect(hangs(rehearsal)).toEqual([]);
@@ -113,10 +114,10 @@ it.skipIf(!hasOpenssl())(
 );
 
 it.skipIf(!hasOpenssl()).each(['accept', 'prefer'] as const)(
-  'in the stage %s, a killed master is replaced immediately, and restarted agents forward connections again',
+  'in the stage %s of async, a killed master is replaced immediately, and restarted agents forward connections again',
   async (transition) => {
     const tls = Tls.fromSecret(undefined, { transition });
-    const { rehearsal, master: first } = await healthyRehearsal({ tls, profile: Profile.DURABLE }, { named: true });
+    const { rehearsal, master: first } = await healthyRehearsal({ tls, profile: Profile.ASYNC }, { named: true });
     const writers = [true, false].map((tls) => rehearsal.writer({ tls, confirm: true, keys: `${tls}:` }));
     const go = () => Promise.all(writers.map((writer) => acknowledged(rehearsal, writer, 100)));
     await go();
