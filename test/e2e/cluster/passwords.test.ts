@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
 import { RenderedTopology } from './support/rendered-topology.js';
@@ -31,25 +31,17 @@ const bad: readonly BadSecret[] = [
 ];
 const awkward = String.raw`a "quoted" 'pass' #word \ with\n $HOME and %s`;
 
-const deployments = new Map<string, Deployment>();
-const deploymentOf = (purpose: string): Deployment => deployments.get(purpose) as Deployment;
-
-// Deploy all of them at once, because they mostly wait.
-beforeAll(async () => {
-  for (const { purpose, secret } of [...bad, { purpose: 'password-awkward', secret: { password: awkward } }]) {
-    const deployment = await Deployment.create(manifest, purpose, { secret });
-    deployments.set(purpose, deployment);
-    await deployment.apply();
-  }
-});
-
-afterAll(async () => {
-  for (const deployment of deployments.values()) await deployment.delete();
-});
+/** Deploys a topology until the end of the test. Several at once would request more CPU than a small cluster has. */
+async function deploy(purpose: string, secret: BadSecret['secret']): Promise<Deployment> {
+  const deployment = await Deployment.create(manifest, purpose, { secret });
+  onTestFinished(() => deployment.delete(), 120_000);
+  await deployment.apply();
+  return deployment;
+}
 
 describe('a topology', () => {
-  it.each(bad)('whose password $what reports the error and starts no server', ({ purpose, says }) => {
-    const deployment = deploymentOf(purpose);
+  it.each(bad)('whose password $what reports the error and starts no server', async ({ purpose, secret, says }) => {
+    const deployment = await deploy(purpose, secret);
     return withDiagnostics([deployment], async () => {
       for (const name of manifest.serverNames) {
         await until(`${name} says ${says}`, 60, async () => {
@@ -65,8 +57,8 @@ describe('a topology', () => {
     });
   });
 
-  it('accepts a password with quotes, spaces, # and backslashes', () => {
-    const deployment = deploymentOf('password-awkward');
+  it('accepts a password with quotes, spaces, # and backslashes', async () => {
+    const deployment = await deploy('password-awkward', { password: awkward });
     return withDiagnostics([deployment], async () => {
       await deployment.ready(120);
       await deployment.verified(120);

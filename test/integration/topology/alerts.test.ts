@@ -6,6 +6,7 @@ import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Maxmemory } from '../../../src/constructs/server/memory-budget.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
+import { ADMIN_USER } from '../../../src/redis/internal-users.js';
 import { dashboardQueries, metricsIn } from '../../unit/constructs/metrics/support/monitored-topology.js';
 import type { PlainObject } from '../../unit/constructs/synth.js';
 import { EXPORTER, PROMETHEUS, RehearsedPrometheus } from './support/prometheus.js';
@@ -69,7 +70,7 @@ it.runIf(PROMETHEUS)(
     const { rehearsal, master: first } = await healthyRehearsal(PROPS);
     const prometheus = new RehearsedPrometheus(rehearsal, objectsOf(PROPS) as PlainObject[]);
     const until = rehearsal.until.bind(rehearsal);
-    await until(async () => (await prometheus.query('up == 1')).length >= (EXPORTER ? 6 : 3), 'not all are read', {
+    await until(async () => (await prometheus.query('up == 1')).length >= (EXPORTER ? 9 : 6), 'not all are read', {
       everyMs: 200,
     });
 
@@ -124,7 +125,7 @@ it.runIf(PROMETHEUS)(
     const [second = ''] = rehearsal.servers.filter((pod) => pod !== master);
     for (const pod of rehearsal.sentinels) rehearsal.killServer(pod, 'SIGSTOP', 'sentinel');
     await rehearsal.view.redis(second, 'ACL', 'DELUSER', 'agent:local');
-    await rehearsal.view.redis(second, 'ACL', 'SETUSER', 'default', '+replicaof');
+    await rehearsal.view.redis(second, 'ACL', 'SETUSER', ADMIN_USER, '+replicaof');
     await rehearsal.view.redis(second, 'REPLICAOF', 'NO', 'ONE');
     await prometheus.fire('SeveralMasters');
     for (const pod of [master, second]) rehearsal.killServer(pod);

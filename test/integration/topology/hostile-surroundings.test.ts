@@ -86,12 +86,8 @@ it('a server waits with its data while its files cannot be kept', TIMEOUT, async
   expect(await keysInKeptFiles(rehearsal, 'cache-2')).toBe(150);
 });
 
-it('without a password, a report with a huge epoch is rejected, and failover still works', TIMEOUT, async () => {
-  const { rehearsal, master } = await healthyRehearsal({
-    profile: Profile.DURABLE,
-    auth: Auth.none(),
-    allowInsecureAuth: true,
-  });
+it('a report with a huge epoch is rejected, and failover still works', TIMEOUT, async () => {
+  const { rehearsal, master } = await healthyRehearsal();
   await addKeys(rehearsal, master, 'key', 10, rehearsal.servers);
   const { report } = (await inAgent<{ memory: { member: { report: AgentReport } } }>(rehearsal, 'cache-2', 'status'))
     .memory.member;
@@ -102,7 +98,7 @@ it('without a password, a report with a huge epoch is rejected, and failover sti
     port: PEER_PORT,
     hosts: ['cache-0', 'cache-1'].map((pod) => rehearsal.endpoints.addressOf(pod)),
     detectsNodeLoss: false,
-    passwords: () => [''],
+    passwords: () => [rehearsal.endpoints.internalPassword],
     onReport: ({ ordinal }) => connected.add(ordinal),
     onClosed: (ordinal) => closed.add(ordinal),
   });
