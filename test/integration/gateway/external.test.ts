@@ -33,7 +33,7 @@ const externalAddress = ({ servers }: Rehearsal, pod: string) => [HOST, String(3
 
 describe('a rehearsed topology with access.external', () => {
   it.each<[string, RedisSentinelProps]>([
-    ['separate Sentinels', { sentinels: Sentinels.separate({ count: 3 }) }],
+    ['separate Sentinels', { profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) }],
     ['the durable profile', { profile: Profile.DURABLE }],
   ])(
     'returns external addresses only to external clients, with %s',

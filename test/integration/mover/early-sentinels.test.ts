@@ -43,7 +43,7 @@ test('a majority of the Sentinels runs before a cutover pauses writes', () => ex
 
 test.for([
   ['the durable profile', { profile: Profile.DURABLE }],
-  ['separate Sentinels', { sentinels: Sentinels.separate({ count: 3 }) }],
+  ['separate Sentinels', { profile: Profile.ASYNC, sentinels: Sentinels.separate({ count: 3 }) }],
 ] as const)('the Sentinels also start early with %s', { tags: 'long' }, ([, props]) =>
   expectCutoverAfterSentinels(props),
 );

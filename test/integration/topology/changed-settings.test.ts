@@ -32,7 +32,7 @@ it('restores and reports the settings that a client has changed, except in a pod
   await sleep(2000);
 
   await view.redis(keeping, 'CONFIG', 'SET', 'appendfsync', 'no');
-  await view.redis(master, 'CONFIG', 'SET', 'min-replicas-to-write', '0', 'appendfsync', 'no');
+  await view.redis(master, 'CONFIG', 'SET', 'min-replicas-to-write', '0');
   await view.sentinel(master, 'SENTINEL', 'SET', 'mymaster', 'quorum', '1', 'down-after-milliseconds', '90000');
   await view.sentinel(master, 'SENTINEL', 'DEBUG', 'TILT-PERIOD', '99000');
 
@@ -40,13 +40,11 @@ it('restores and reports the settings that a client has changed, except in a pod
     .poll(() => changesIn(rehearsal, master), { timeout: RESTORED_WITHIN_MS, interval: 250 })
     .toEqual([
       'TILT-PERIOD 99000 true',
-      'appendfsync no true',
       'down-after-milliseconds 90000 true',
       'min-replicas-to-write 0 true',
       'quorum 1 true',
     ]);
   expect(await setting(master, 'min-replicas-to-write')).toMatch(/\b1$/);
-  expect(await setting(master, 'appendfsync')).toMatch(/always$/);
   expect((await view.sentinelView(master)).view).toMatchObject({ quorum: 2, downAfterMs: 3000 });
   expect(await changesIn(rehearsal, untouched)).toEqual([]);
   // Each agent checks its settings on its own schedule.

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { Finding } from '../../../src/cli/status/evaluation.js';
 import { Connection } from '../../../src/redis/connection.js';
+import { asAdmin } from '../../support/logins.js';
 import { commandFor } from './support/command.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { evaluated, untilEvaluated } from './support/status.js';
@@ -19,8 +20,7 @@ const recovers = (rehearsal: Rehearsal) => untilEvaluated(rehearsal, ({ verdict 
 it('status is unhealthy while the master refuses writes or clients, and gives the reason', async () => {
   const { rehearsal, master } = await healthyRehearsal({ memory: Size.mebibytes(128) });
   const { endpoints } = rehearsal;
-  const { password } = endpoints;
-  const client = Connection.open({ host: endpoints.addressOf(master), port: endpoints.redisPort, password });
+  const client = Connection.open({ ...asAdmin(rehearsal, master), port: endpoints.redisPort });
   await recovers(rehearsal);
 
   const write = (key: number) => client.send(['SET', `cart:${key}`, 'x'.repeat(100_000)]);
@@ -77,7 +77,7 @@ it("status is unhealthy while an application's user is disabled, restricted or d
   await reports(rehearsal, 'UserChanged', /'shop' was deleted/);
 }, 120_000);
 
-it('with users, cli can list clients and measure keys, but cannot read or write values', async () => {
+it('the user diagnostics can list clients and measure keys, but cannot read or write values', async () => {
   const { rehearsal } = await startWithUsers();
   const { run } = commandFor(rehearsal);
   const cli = async (...words: string[]) => {
@@ -85,8 +85,8 @@ it('with users, cli can list clients and measure keys, but cannot read or write 
     return stdout + stderr;
   };
   expect(await cli('--user', 'shop', '--', 'SET', 'shop:1', 'private')).toBe('OK\n');
-  expect(await cli('--', 'CLIENT', 'LIST')).toContain('user=sentinel');
-  expect(await cli('--', '--memkeys')).toMatch(/Biggest +string found .*shop:1/);
-  expect(await cli('--', 'GET', 'shop:1')).toContain('NOPERM');
-  expect(await cli('--', 'DEL', 'shop:1')).toContain('NOPERM');
+  expect(await cli('--user', 'diagnostics', '--', 'CLIENT', 'LIST')).toContain('user=sentinel');
+  expect(await cli('--user', 'diagnostics', '--', '--memkeys')).toMatch(/Biggest +string found .*shop:1/);
+  expect(await cli('--user', 'diagnostics', '--', 'GET', 'shop:1')).toContain('NOPERM');
+  expect(await cli('--user', 'diagnostics', '--', 'DEL', 'shop:1')).toContain('NOPERM');
 }, 120_000);

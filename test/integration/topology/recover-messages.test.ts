@@ -91,7 +91,7 @@ it('recommends no server if a rewrite has removed the marks that the copies had 
 
 it('recommends no server if only the offset of a damaged snapshot is far ahead', TIMEOUT, async () => {
   const persistence = Persistence.of({ snapshots: { save: ['3600 1'] } });
-  const { rehearsal, master } = await healthyRehearsal({ persistence });
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.ASYNC, persistence });
   await addKeys(rehearsal, master, 'old', 1000, rehearsal.servers);
   await rehearsal.view.redis(INTACT, 'SAVE');
   await rehearsal.crashPod(INTACT);

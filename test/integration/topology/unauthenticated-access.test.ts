@@ -1,6 +1,8 @@
 // @module-tag long
+
 import { describe, expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { Auth, Persistence, type RedisSentinelProps, SentinelAuth, Sentinels } from '../../../src/index.js';
 import { ask } from '../../../src/redis/connection.js';
 import { crashAll } from './support/all-stopped.js';
@@ -37,6 +39,7 @@ const TOPOLOGIES: Record<string, { props: RedisSentinelProps; without: object; s
   'Sentinels with a password of their own': {
     props: {
       ...LITERAL,
+      profile: Profile.ASYNC,
       sentinels: Sentinels.separate({ count: 3 }),
       auth: Auth.literal('a "password"', { sentinels: SentinelAuth.fromSecret('others') }),
     },
@@ -60,6 +63,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_, { props, without, said }) =>
 
 it('with snapshots only, the last snapshot survives a full outage', async () => {
   const { rehearsal, master } = await healthyRehearsal({
+    profile: Profile.ASYNC,
     persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }),
   });
   await fill(rehearsal, master);

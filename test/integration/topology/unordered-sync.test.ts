@@ -23,7 +23,10 @@ const keptKeys = (rehearsal: Rehearsal) => Promise.all(keptFolders(rehearsal).ma
 
 it.each([
   ['append-only files', { profile: Profile.DURABLE }],
-  ['writes since its last snapshot', { persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) }],
+  [
+    'writes since its last snapshot',
+    { profile: Profile.ASYNC, persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) },
+  ],
 ])('a head keeps the %s that a feeder replaces, unless a user has asked for that', TIMEOUT, async (_, props) => {
   const rehearsal = await receivingRehearsal(props);
   const replaceWith = async (keys: number) => {
@@ -45,7 +48,7 @@ it(
   'a replica keeps its files if the Sentinels point it at a stale server while the agents are down',
   TIMEOUT,
   async () => {
-    const { rehearsal, master } = await healthyRehearsal();
+    const { rehearsal, master } = await healthyRehearsal({ profile: Profile.ASYNC });
     const { view, servers } = rehearsal;
     const [stale = '', current = ''] = servers.filter((pod) => pod !== master);
     await addKeys(rehearsal, master, 'early', 100, servers);
@@ -69,7 +72,7 @@ it(
 );
 
 it('a master keeps its files if an operator imports other data with REPLICAOF', TIMEOUT, async () => {
-  const { rehearsal, master } = await healthyRehearsal();
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.ASYNC });
   const redis = (...command: string[]) => rehearsal.view.redis(master, ...command);
   const source = await startServer({}, '--repl-diskless-sync-delay', '0');
   await source.redis('SET', 'foreign', '1');
