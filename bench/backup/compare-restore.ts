@@ -2,7 +2,7 @@ import { linkSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
-import { Persistence } from '../../src/constructs/kube/persistence.js';
+import { Profile } from '../../src/constructs/server/profile.js';
 import type { Program } from '../../test/integration/mover/support/plain-server.js';
 import { runBackupProgram } from '../../test/integration/restore/program.js';
 import { restoreByHand, timed, withReceivingTopology } from './restore.js';
@@ -48,5 +48,5 @@ function measureRestore({ program, gigabytes, bucket, isDurable, printsLogs }: C
     if (printsLogs) console.log(`==> restore\n${measured.result.log}${rehearsal.tails(Number.POSITIVE_INFINITY)}`);
     return measured;
   };
-  return withReceivingTopology(program, gigabytes, restore, isDurable ? undefined : Persistence.none());
+  return withReceivingTopology(program, gigabytes, restore, isDurable ? undefined : Profile.CACHE);
 }

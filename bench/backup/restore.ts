@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Size } from 'cdk8s';
 import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../src/constructs/auth/auth.js';
-import type { Persistence } from '../../src/constructs/kube/persistence.js';
+import type { Profile } from '../../src/constructs/server/profile.js';
 import { Engine } from '../../src/contract/engine/engine.js';
 import { queryInfo } from '../../src/redis/client.js';
 import { PlainServer, type Program } from '../../test/integration/mover/support/plain-server.js';
@@ -23,7 +23,7 @@ export async function withReceivingTopology<T>(
   program: Program,
   gigabytes: number,
   use: (rehearsal: Rehearsal) => Promise<T>,
-  persistence?: Persistence,
+  profile?: Profile,
 ): Promise<T> {
   const [kind, version] = program.name.split(' ');
   const objects = objectsOf({
@@ -31,7 +31,7 @@ export async function withReceivingTopology<T>(
     engine: kind === 'valkey' ? Engine.valkey(version) : Engine.redis(version),
     auth: Auth.none(),
     backup: { schedule: '0 3 * * *', to: 's3:bucket' },
-    persistence,
+    profile,
     memory: Size.gibibytes(Math.ceil(3 * gigabytes)),
   });
   const rehearsal = await Rehearsal.create(objects, { searchPath: `${dirname(program.path)}:${process.env.PATH}` });

@@ -40,13 +40,13 @@ it('waits for salvage if no server can load its files', async () => {
 
 async function restartWith(rehearsal: Rehearsal, persistence: Persistence): Promise<string> {
   await Promise.all(rehearsal.servers.map((pod) => rehearsal.deletePod(pod)));
-  rehearsal.apply(objectsOf({ persistence }));
+  rehearsal.apply(objectsOf({ profile: Profile.ASYNC, persistence }));
   await Promise.all(rehearsal.servers.map((pod) => rehearsal.replacePod(pod)));
   return rehearsal.healthy();
 }
 
 it('loads its data after a change from the append-only file to snapshots with downtime, and back', async () => {
-  const { rehearsal, master: first } = await healthyRehearsal();
+  const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.ASYNC });
   await fill(rehearsal, first);
   const second = await restartWith(rehearsal, Persistence.of({ snapshots: { save: ['3600 1'] } }));
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);

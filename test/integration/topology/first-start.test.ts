@@ -39,6 +39,7 @@ it('starts no server without a Sentinel majority or without the first server, an
 
 it('runs with separate Sentinel pods and two servers', { tags: 'long' }, async () => {
   const rehearsal = await rehearsed({
+    profile: Profile.ASYNC,
     servers: 2,
     sentinels: Sentinels.separate({ count: 3 }),
     writeSafety: { minReplicasToWrite: 0 },

@@ -56,6 +56,7 @@ it('ignores an invalid new password, and supports rotating back to the old one',
 
 it('rotates the password in separate Sentinel pods too', async () => {
   const { rehearsal, master } = await startWithOld({
+    profile: Profile.ASYNC,
     servers: 2,
     sentinels: Sentinels.separate({ count: 3 }),
     writeSafety: { minReplicasToWrite: 0 },

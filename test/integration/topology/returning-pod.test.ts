@@ -17,6 +17,7 @@ import { untilEvaluated } from './support/status.js';
 import { countLacking, untilServed, valuesInKept, valuesOf, writeTo } from './support/values.js';
 import { keptFolders } from './support/volume.js';
 
+const ASYNC = { profile: Profile.ASYNC };
 const [RETURNING, LOST, STALE] = ['cache-0', 'cache-1', 'cache-2'];
 const EARLY = valuesOf('key', 1, 1000, 'early');
 /** The writes that the stale server misses. They leave the number of keys as it is. */
@@ -65,7 +66,7 @@ async function expectBothHistories(rehearsal: Rehearsal, returning = RETURNING):
 }
 
 it('keeps and reports its files after a manual promotion', async () => {
-  const { rehearsal } = await healthyRehearsal();
+  const { rehearsal } = await healthyRehearsal(ASYNC);
   await loseCurrentCopies(rehearsal);
   await untilLogged(rehearsal, 'can be promoted after', [STALE]);
   await promoteStale(rehearsal);
@@ -73,7 +74,7 @@ it('keeps and reports its files after a manual promotion', async () => {
 });
 
 it.each([0, 2])('keeps its files after the wait has expired, and %i switchovers were missed', async (switchovers) => {
-  const { rehearsal } = await healthyRehearsal({}, SOON);
+  const { rehearsal } = await healthyRehearsal(ASYNC, SOON);
   await loseCurrentCopies(rehearsal, switchovers);
   await expectBothHistories(rehearsal);
 });
@@ -94,7 +95,7 @@ it.runIf(canDropPackets()).each([
   ['a master whose agent exited long ago', RETURNING, LONG_AGO_MS],
   ["a replica whose master's agent exited long ago", LOST, LONG_AGO_MS],
 ])('keeps the files of %s, if a replica behind a partition takes over', async (_, survivor, agentDownMs) => {
-  const rehearsal = await rehearsed({}, SOON);
+  const rehearsal = await rehearsed(ASYNC, SOON);
   const network = new RehearsalNetwork(rehearsal);
   onTestFinished(() => network.close());
   rehearsal.start();
@@ -118,7 +119,7 @@ it.runIf(canDropPackets()).each([
 });
 
 it('copies its files if the volume has no hard links', async () => {
-  const rehearsal = await rehearsed({}, SOON);
+  const rehearsal = await rehearsed(ASYNC, SOON);
   const preload = `--require ${join(import.meta.dirname, 'support/surroundings.cjs')}`;
   for (const pod of rehearsal.servers)
     Object.assign(rehearsal.container(pod, 'agent').plan.env, { NODE_OPTIONS: preload, SURROUNDINGS: 'no-links' });
