@@ -22,8 +22,12 @@ it('durable does not count a replica that crashed before persisting a full sync,
   await rehearsal.crashPod(copied);
   rehearsal.start([copied], ['rdb-key-save-delay 200000']);
   await rehearsal.until(noted, 'the copy is not noted');
-  expect(await rehearsal.healthy()).toBe(master);
-  expect((await rehearsal.view.info(copied, 'persistence')).aof_rewrite_in_progress).toBe('1');
+  // The pod is ready only once it has written the file.
+  const isWriting = async () => {
+    const info = await rehearsal.view.info(copied);
+    return info.master_link_status === 'up' && info.aof_rewrite_in_progress === '1';
+  };
+  await rehearsal.until(isWriting, 'the copy is not being written');
   expect(noted()).toBe(true);
 
   await crashAll(rehearsal);

@@ -1,6 +1,5 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { ask } from '../../../src/redis/connection.js';
 import { httpGet } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
@@ -31,9 +30,9 @@ it("the liveness and readiness probes reflect the state of the pod's own process
   expect(await tells(refusing)).toEqual(HEALTHY);
 
   // A server that rejects its agent's password is not ready.
-  await rehearsal.view.redis(hanging, 'CONFIG', 'SET', 'requirepass', 'set by hand');
-  const { addressOf, redisPort: port } = rehearsal.endpoints;
-  await ask({ host: addressOf(hanging), port, password: 'set by hand' }, ['CLIENT', 'KILL', 'TYPE', 'normal']);
+  await rehearsal.view.redis(hanging, 'ACL', 'SETUSER', 'agent', 'resetpass', '>set by hand');
+  await rehearsal.view.redis(hanging, 'ACL', 'SETUSER', 'agent:local', 'resetpass', '>set by hand');
+  await rehearsal.view.redis(hanging, 'CLIENT', 'KILL', 'TYPE', 'normal');
   await until(hanging, { ...HEALTHY, redis: 503 });
 
   // The server first runs a script for longer than any client waits. Afterwards, a server hangs.
