@@ -115,6 +115,8 @@ function removes(owned: unknown, live: unknown, wanted: unknown): boolean {
   return Object.entries(live).some(([key, value]) => {
     const inner = owned[key] ?? owned[`f:${key}`];
     if (inner === undefined || value === undefined || TOOL_KEYS.test(key)) return false;
+    // Flux adds this default to each port before it applies an object.
+    if (key === 'protocol' && value === 'TCP') return false;
     const next = isMapping(wanted) ? wanted[key] : undefined;
     // A mapping without listed fields, such as a nodeSelector, is owned as a whole.
     if (next === undefined && (!isMapping(value) || JSON.stringify(inner) === '{}')) return textOf(value) !== '{}';

@@ -81,6 +81,17 @@ describe('diff --cluster compares every object', () => {
     expect(clusterChanges([live], [object(SPEC)], true)).toEqual({ new: [], changed, gone: [] });
   });
 
+  test.each([
+    ['port', 'TCP', []],
+    ['containerPort', 'TCP', []],
+    ['port', 'UDP', ['CronJob a']],
+  ])('with a %s that was applied with the protocol %s, as Flux adds it', (key, protocol, changed) => {
+    const port = { [key]: 6379, protocol };
+    const owned = { ...fieldsV1, 'f:spec': { 'f:ports': { [`k:${JSON.stringify(port)}`]: { 'f:protocol': {} } } } };
+    const live = object({ ports: [port] }, { managedFields: [{ operation: 'Apply', fieldsV1: owned }] });
+    expect(clusterChanges([live], [object({ ports: [{ [key]: 6379 }] })], true).changed).toEqual(changed);
+  });
+
   test('but ignores a finished Job that has been deleted', () => {
     const objects = objectsOf('verification: true');
     const live = objects.filter(({ kind }) => kind !== 'Job');
