@@ -214,7 +214,8 @@ describe.runIf(commandOf('GITOPS'))('with self-heal and pruning (needs GITOPS)',
         await startRedis(deployment.kubectl, 'source', 'production-auth');
         await shell.must(`kubectl label pod -l app=source cdk8s-redis-sentinel/client-production=true
           mkdir -p dist/production && kubectl expose service source --name redis --dry-run=client -o yaml >dist/production/redis.yaml`);
-        const topology = `${SMALL}${PROXIES}migrateFrom: { server: "source:6379", password: { name: production-auth } }\n`;
+        const ownSecret = SMALL.replace('generated: {}', 'secret: { name: production-auth }');
+        const topology = `${ownSecret}${PROXIES}migrateFrom: { server: "source:6379", password: { name: production-auth } }\n`;
         await deploy(repository, topology);
         await shell.until('cdkrs cutover production --check', /have passed/);
 

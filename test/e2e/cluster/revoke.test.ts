@@ -6,10 +6,14 @@ import { PASSWORD } from './support/deployment.js';
 const USERS = 'auth: { secret: { name: cache-auth }, users: [{ name: shop, keys: ["shop:*"] }] }';
 
 it.each([
-  { key: 'shop', old: `${PASSWORD}-of-shop`, more: 'profile: durable' },
-  { key: 'password', old: PASSWORD, more: 'profile: async\ntls: { secret: { name: cache-tls } }' },
-])('revoke proves that the old value of $key is refused, with ACL users and $more', async ({ key, old, more }) => {
-  const { topology, shell } = await workspace(`revoke-${key}`, `memory: 256Mi\n${USERS}\n${more}`);
+  { key: 'shop', old: `${PASSWORD}-of-shop`, more: USERS },
+  {
+    key: 'password',
+    old: PASSWORD,
+    more: 'profile: async\nauth: { secret: { name: cache-auth } }\ntls: { secret: { name: cache-tls } }',
+  },
+])('revoke proves that the old value of $key is refused, with $more', async ({ key, old, more }) => {
+  const { topology, shell } = await workspace(`revoke-${key}`, `memory: 256Mi\n${more}`);
   const revoke = (password: string) => `echo ${password} | cdkrs revoke cache --password-file /dev/stdin --yes`;
   await topology.apply();
   await shell.until(`${revoke(old)} --timeout 1s`, /still the current one/, 1);
