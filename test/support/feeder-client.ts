@@ -12,8 +12,8 @@ import {
 
 /** Props of a topology that starts in the receiving phase. A rehearsal runs no mover, so the source is never contacted. */
 export const RECEIVING = { migrateFrom: ExternalRedis.server('source.example.com') };
-/** The props of a topology that a mover may copy. */
-export const MIGRATE_TO = { migrateTo: ExternalRedis.server('target.example.com') };
+/** The props of a topology that has the user `mover`. With `migrateTo`, a new topology would not accept writes. */
+export const WITH_MOVER_USER = { backup: { schedule: '0 3 * * *', to: 's3:bucket' } };
 
 /** A busy test process can reuse an idle connection that the agent has already closed, which would fail the request. */
 const NO_KEEP_ALIVE = { connection: 'close' };

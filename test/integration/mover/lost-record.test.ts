@@ -1,13 +1,15 @@
 // @module-tag long
 import { expect, test } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { ExternalRedis } from '../../../src/constructs/mover/external-redis.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
-import { headOf, MIGRATE_TO, untilPhase } from '../../support/feeder-client.js';
+import { headOf, untilPhase, WITH_MOVER_USER } from '../../support/feeder-client.js';
 import { endImport } from '../topology/support/agent.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
 import { acceptsWrites, podOf, RunningMover, receivingTopology, SOON, server } from './support/migration.js';
 
 const TIMEOUT_MS = 180_000;
+const MIGRATE_TO = { migrateTo: ExternalRedis.server('target.example.com') };
 
 /** Replaces all pods at once. */
 async function restart(rehearsal: Rehearsal, props: RedisSentinelProps | undefined, volumes: 'kept' | 'lost') {
@@ -25,7 +27,7 @@ function writableServers(rehearsal: Rehearsal): Promise<boolean[]> {
 
 /** Moves a topology with one key to a plain server, and writes a second key there. */
 async function movedOut() {
-  const [target, { rehearsal, master }] = await Promise.all([server(), healthyRehearsal(MIGRATE_TO)]);
+  const [target, { rehearsal, master }] = await Promise.all([server(), healthyRehearsal(WITH_MOVER_USER)]);
   await podOf(rehearsal, master).ask('SET', 'before', '1');
   const migration = await new RunningMover(rehearsal, target, 'to').until('following');
   await migration.cutOver();

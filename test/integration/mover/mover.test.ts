@@ -4,7 +4,7 @@ import { Profile } from '../../../src/constructs/server/profile.js';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
 import { query } from '../../../src/redis/client.js';
 import { differences } from '../../support/compare-servers.js';
-import { MIGRATE_TO } from '../../support/feeder-client.js';
+import { WITH_MOVER_USER } from '../../support/feeder-client.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { SECRET, SHOP, USERS } from '../topology/support/users.js';
 import { Application } from './support/application.js';
@@ -65,7 +65,7 @@ test('a topology migrates out across a failover and back', {
   tags: 'long',
   timeout: 180_000,
 }, async () => {
-  const [target, { rehearsal, master: first }] = await Promise.all([server(), healthyRehearsal(MIGRATE_TO)]);
+  const [target, { rehearsal, master: first }] = await Promise.all([server(), healthyRehearsal(WITH_MOVER_USER)]);
   const writer = rehearsal.writer({ perSecond: 100, confirm: true });
   const migration = await new RunningMover(rehearsal, target, 'to').until('following');
   rehearsal.killServer(first);
@@ -87,7 +87,7 @@ test('a migration out resumes from a replica that was behind the copy at a failo
   tags: 'long',
   timeout: 180_000,
 }, async () => {
-  const [target, { rehearsal, master: first }] = await Promise.all([server(), healthyRehearsal(MIGRATE_TO)]);
+  const [target, { rehearsal, master: first }] = await Promise.all([server(), healthyRehearsal(WITH_MOVER_USER)]);
   const lagging = rehearsal.servers.find((pod) => pod !== first) as string;
   rehearsal.freeze(lagging);
   await rehearsal.view.redis(first, 'CLIENT', 'KILL', 'TYPE', 'replica');
