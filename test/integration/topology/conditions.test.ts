@@ -1,5 +1,5 @@
 // @module-tag long
-import { Size } from 'cdk8s';
+import { Duration, Size } from 'cdk8s';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { Finding } from '../../../src/cli/status/evaluation.js';
@@ -18,7 +18,9 @@ const reports = (rehearsal: Rehearsal, condition: string, message: RegExp) =>
 const recovers = (rehearsal: Rehearsal) => untilEvaluated(rehearsal, ({ verdict }) => verdict === 'healthy');
 
 it('status is unhealthy while the master refuses writes or clients, and gives the reason', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ memory: Size.mebibytes(128) });
+  // A pause that outlasts `downAfter` would end in a switchover.
+  const failover = { downAfter: Duration.seconds(30) };
+  const { rehearsal, master } = await healthyRehearsal({ memory: Size.mebibytes(128), failover });
   const { endpoints } = rehearsal;
   const client = Connection.open({ ...asAdmin(rehearsal, master), port: endpoints.redisPort });
   await recovers(rehearsal);
@@ -30,13 +32,14 @@ it('status is unhealthy while the master refuses writes or clients, and gives th
   await client.send(['FLUSHALL']);
   await recovers(rehearsal);
 
-  await client.send(['CLIENT', 'PAUSE', '30000', 'WRITE']);
+  // The relay would hold the reply to a client that has written until the pause ends.
+  await rehearsal.view.redis(master, 'CLIENT', 'PAUSE', '30000', 'WRITE');
   await reports(rehearsal, 'WritesRefused', /no reply in time/);
-  await client.send(['CLIENT', 'UNPAUSE']);
+  await rehearsal.view.redis(master, 'CLIENT', 'UNPAUSE');
   await recovers(rehearsal);
 
   await client.send(['CONFIG', 'SET', 'maxclients', '5']);
-  await reports(rehearsal, 'ClientLimitReached', /\d+ of 5 are open\. \d+ of them come from 127\./);
+  await reports(rehearsal, 'ClientLimitReached', /\d+ of 5 are open\. \d+ of them come from relay\./);
   client.close();
 }, 180_000);
 

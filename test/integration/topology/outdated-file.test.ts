@@ -3,13 +3,15 @@ import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/server/profile.js';
-import { untilLogged } from './support/agent.js';
 import { crashAll, SOON } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
+import { untilServed, valuesOf, writeTo } from './support/values.js';
 import { onVolume } from './support/volume.js';
 
-it('durable does not count a replica that crashed before persisting a full sync, and loses nothing when the master returns', async () => {
+const LATE = valuesOf('late', 1, 10, 'written during the rewrite');
+
+it('durable loses nothing if all pods crash before a replica has persisted its full sync, and the master stays away', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE }, SOON);
   const [copied, healthy] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
   const noted = () => existsSync(onVolume(rehearsal, copied, 'redis.outdated'));
@@ -28,13 +30,16 @@ it('durable does not count a replica that crashed before persisting a full sync,
     return info.master_link_status === 'up' && info.aof_rewrite_in_progress === '1';
   };
   await rehearsal.until(isWriting, 'the copy is not being written');
+  await writeTo(rehearsal, master, LATE, [copied, healthy]);
   expect(noted()).toBe(true);
 
   await crashAll(rehearsal);
   rehearsal.start([copied, healthy]);
-  await untilLogged(rehearsal, 'provably has every confirmed write. Waiting for server 0', [healthy]);
+  // The old file has all that its replica has confirmed, so the election needs no third server.
+  expect(await rehearsal.masterOtherThan(master)).toBe(healthy);
   rehearsal.start([master]);
-  expect(await rehearsal.healthy()).toBe(master);
+  expect(await rehearsal.healthy()).toBe(healthy);
+  for (const pod of rehearsal.servers) await untilServed(rehearsal, pod, LATE);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
   await rehearsal.until(() => !noted(), 'the copy is not written');
 }, 120_000);

@@ -31,7 +31,7 @@ tls: { secret: { name: production-tls } }`;
   await shell.must(`kubectl delete secret --all\n${example('docs/security.md', 'create secret')}`);
   expect(await keys()).toEqual(['password']);
   await shell.must(`kubectl delete secret --all\n${example('docs/security.md', '--from-literal=shop')}`);
-  expect(await keys()).toEqual(['password', 'shop', 'verification']);
+  expect(await keys()).toEqual(['password', 'shop']);
 
   const authority = new CertificateAuthority();
   const issue = () => {
