@@ -12,7 +12,7 @@ import { MasterWatch } from '../../../src/redis/master-watch.js';
 import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import { temporary } from '../../support/agent/engine.js';
 import { PROGRAMS, type Program } from '../mover/support/plain-server.js';
-import { acknowledged } from '../topology/support/master-terms.js';
+import { acknowledged, switchOver } from '../topology/support/master-terms.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { bareServer, engineOf, SOON } from './support.js';
 import { type Dumps, everyWrite, OMITTED_WRITES } from './write-commands.js';
@@ -109,8 +109,8 @@ it.for([
 
     for (const pod of servers.filter((one) => one !== first).reverse()) await replace(pod);
     expect(await view.redis(first, 'INFO', 'server')).toContain(`_version:${engineOf(older).version}`);
-    await view.sentinel(first, 'SENTINEL', 'FAILOVER', rehearsal.endpoints.masterName);
-    const second = await rehearsal.masterOtherThan(first);
+    const second = servers.find((pod) => pod !== first) as string;
+    await switchOver(rehearsal, first, second);
     application.succeeded.clear();
     await sleep(MIXED_MS);
     expect(names.filter((name) => !application.succeeded.has(name))).toEqual([]);
