@@ -222,7 +222,7 @@ it('a second topology restores a point in time with the same password', long, ()
     await shell.must(example('docs/backups.md', '-o cache-restored', { [EXAMPLE.time]: time }));
     await shell.must(example('docs/backups.md', 'synth charts/cache-restored.yaml'));
     await shell.must(example('docs/backups.md', 'topology=cache-restored'));
-    const there = await deployment.script('cache-restored-0', 'redis', 'cli DBSIZE; cli EXISTS later', []);
+    const there = await shell.must("printf 'DBSIZE\\nEXISTS later\\n' | cdkrs cli cache-restored --user default");
     expect(there.trim()).toBe('3000\n0');
   }),
 );

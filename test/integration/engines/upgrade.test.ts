@@ -12,7 +12,8 @@ import { MasterWatch } from '../../../src/redis/master-watch.js';
 import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import { temporary } from '../../support/agent/engine.js';
 import { PROGRAMS, type Program } from '../mover/support/plain-server.js';
-import { acknowledged, switchOver } from '../topology/support/master-terms.js';
+import { inAgent } from '../topology/support/agent.js';
+import { acknowledged, epochOf } from '../topology/support/master-terms.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { bareServer, engineOf, SOON } from './support.js';
 import { type Dumps, everyWrite, OMITTED_WRITES } from './write-commands.js';
@@ -109,8 +110,9 @@ it.for([
 
     for (const pod of servers.filter((one) => one !== first).reverse()) await replace(pod);
     expect(await view.redis(first, 'INFO', 'server')).toContain(`_version:${engineOf(older).version}`);
-    const second = servers.find((pod) => pod !== first) as string;
-    await switchOver(rehearsal, first, second);
+    // The older server may never be in sync again, because it exits on a command that it does not know.
+    await inAgent(rehearsal, first, 'switchover', `${await epochOf(rehearsal, first)}`, '1');
+    const second = await rehearsal.masterOtherThan(first);
     application.succeeded.clear();
     await sleep(MIXED_MS);
     expect(names.filter((name) => !application.succeeded.has(name))).toEqual([]);
