@@ -12,7 +12,7 @@ import { MasterWatch } from '../../../src/redis/master-watch.js';
 import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import { temporary } from '../../support/agent/engine.js';
 import { PROGRAMS, type Program } from '../mover/support/plain-server.js';
-import { inAgent } from '../topology/support/agent.js';
+import { inAgent } from '../topology/support/in-agent.js';
 import { acknowledged, epochOf } from '../topology/support/master-terms.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { bareServer, engineOf, SOON } from './support.js';
