@@ -232,6 +232,8 @@ describe('a shared connection', () => {
     });
     await master.ask('ACL', 'SETUSER', 'writer', 'resetpass', '>new');
     await master.ask('CLIENT', 'KILL', 'ID', lookups);
+    // That may have been the only shared connection, and the relay opens another only after its next tick.
+    await until(async () => expect(await master.ask('ACL', 'LOG')).not.toEqual([]));
     await until(async () => expect(await sharedIds()).toEqual([]));
     const log = ((await master.ask('ACL', 'LOG')) as unknown[][]).flat();
     expect([log[7], unexpected]).toEqual(['aUTH', []]);
