@@ -700,7 +700,7 @@ metadata:
       ConfigMap/application-agent-c32c59f5
       ConfigMap/application-agent-f33c3689
       ConfigMap/application-config-2634f80a
-      ConfigMap/application-gateway-af09c703
+      ConfigMap/application-gateway-df37b3b8
       ConfigMap/application-internal-auth-8e729965
       Job.batch/application-internal-auth-58d575cb
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -1175,7 +1175,7 @@ spec:
               - configMap:
                   name: application-agent-f33c3689
               - configMap:
-                  name: application-gateway-af09c703
+                  name: application-gateway-df37b3b8
         - name: internal-auth
           secret:
             defaultMode: 288

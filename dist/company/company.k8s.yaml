@@ -870,13 +870,13 @@ metadata:
       ConfigMap/company-agent-f33c3689
       ConfigMap/company-auth-8e729965
       ConfigMap/company-config-2634f80a
-      ConfigMap/company-gateway-af09c703
+      ConfigMap/company-gateway-df37b3b8
       ConfigMap/company-internal-auth-8e729965
       ConfigMap/company-verify-8e115a67
       ConfigMap/company-verify-61cb8411
       Job.batch/company-auth-1d4f010f
       Job.batch/company-internal-auth-59f08cd8
-      Job.batch/company-verify-d3473c16
+      Job.batch/company-verify-aaecf613
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1379,7 +1379,7 @@ spec:
               - configMap:
                   name: company-agent-f33c3689
               - configMap:
-                  name: company-gateway-af09c703
+                  name: company-gateway-df37b3b8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1692,7 +1692,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-d3473c16
+  name: company-verify-aaecf613
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1705,7 +1705,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-1135a8a2
+        cdk8s-redis-sentinel/verifies: company-9af18d29
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

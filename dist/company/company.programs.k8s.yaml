@@ -2376,7 +2376,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-gateway-af09c703
+  name: company-gateway-df37b3b8
 data:
   gateway.cjs: |
     "use strict";var G=require("node:path");var ht=26381;var ft=6380,z=6381;var mt=8385;var yt="relay.json",gt="term",X="relay.term",vt="redis.sock",bt="/drain",Rt="/heartbeat";var St=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var Et=require("node:path"),At="appendonlydir",Tt="appendonly.aof.manifest",Ss=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function _t(i){if(!i.endsWith(
@@ -2703,12 +2703,14 @@ data:
     shape=0,e!==ts&&this.missing--,!(e===nt||this.isNull)&&(e===Zn?this.payload=t+2:this.missing+=e===es?t:2*t)}};var ss=require("node:fs");var q=Buffer.allocUnsafeSlow(64*1024),K=2048,ur=q.subarray(0,K),pr=1024*1024,hr=1/8,fr=2048,mr=16*1024,Te=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
     return Math.min(pr,Math.floor((this.limit-this.used)*hr))}},x=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;let r=s?q:ur;this.socket=t({buffer:()=>this.
     reserved>0?q.subarray(0,this.reserved):r,callback:(o,a)=>(this.reserve(0),n.data(q,o),o===a.length&&!this.isPaused&&this.reserve(Math.min(e.allowance,q.length)),
-    !0)}),this.socket.on("data",o=>n.data(o,o.length)).on("error",()=>{}),this.socket.once("close",()=>this.reserve(0)).resume()}budget;handlers;socket;queued=0;isBroken=!1;descriptor;reserved=0;isPaused=!1;get isBlocked(){
+    !0)}),this.socket.on("data",o=>n.data(o,o.length)).on("error",()=>{}),this.socket.once("close",()=>this.reserve(0)).resume(),this.surviveFailedWrites()}budget;handlers;socket;queued=0;isBroken=!1;descriptor;reserved=0;isPaused=!1;get isBlocked(){
     return this.queued>mr}pause(e){e!==this.isPaused&&(this.isPaused=e,e?this.socket.pause():this.socket.resume())}write(e,t=0,n=e.length){let{socket:s}=this;if(!s.
     writable||this.isBroken)return;this.descriptor??=Je(s);let r=t;if(this.descriptor>=0&&this.queued===0)try{r+=(0,ss.writeSync)(this.descriptor,e,t,n-t)}catch(a){
     this.isBroken=a.code!=="EAGAIN"}if(r===n||this.isBroken)return;let o=Math.max(n-r,fr);this.queued+=o,this.budget.used+=o,s.write(e.subarray(r,n),()=>{this.queued-=
-    o,this.budget.used-=o,this.handlers.drained()})}reset(){this.queued>0&&!this.socket.destroyed&&Nn(this.socket).resetAndDestroy(),this.socket.destroy()}reserve(e){
-    let t=e>K?e:0;this.budget.used+=t-this.reserved,this.reserved=t}};function k(i,e,t){let n=Buffer.allocUnsafe(t-e);return i.copy(n,0,e,t),n}var[yr,st,gr,vr]=[43,45,49,57],br=[...Buffer.from("$*~")],Rr=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
+    o,this.budget.used-=o,this.handlers.drained()})}reset(){this.queued>0&&!this.socket.destroyed&&Nn(this.socket).resetAndDestroy(),this.socket.destroy()}surviveFailedWrites(){
+    let{socket:e}=this,{_write:t,_writev:n}=e,s=(r,o)=>{if(this.isBroken)return o();r(a=>{a&&(this.isBroken=!0),o()})};e._write=(r,o,a)=>s(c=>t.call(e,r,o,c),a),e._writev=
+    (r,o)=>s(a=>n?.call(e,r,a),o)}reserve(e){let t=e>K?e:0;this.budget.used+=t-this.reserved,this.reserved=t}};function k(i,e,t){let n=Buffer.allocUnsafe(t-e);return i.
+    copy(n,0,e,t),n}var[yr,st,gr,vr]=[43,45,49,57],br=[...Buffer.from("$*~")],Rr=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
     Sr=512,Er=4096,Ar=256,is=192;function Tr(i,e){let t=i[e+1];return br.includes(i[e])&&t>=gr&&t<=vr}function it(i,e,t){return i[e]===st&&t-e<Sr&&Rr.test(i.toString(
     "latin1",e,t))}var _e=class{constructor(e,t){this.deliver=e;this.budget=t}deliver;budget;login=new Ae;isTracking=!0;isInTransaction=!1;hasSucceeded=!1;hasElements=!1;runs=[];scanner=new A;unedited="";partStart=0;partHasData=!1;partReads=0;partKeys=[];keyedBytes=0;get awaitsReply(){
     return this.runs.length>0}get isIdle(){return this.isTracking&&!this.awaitsReply&&!this.isInTransaction}get mayQueue(){let e=this.runs.findLast(({kind:t})=>t===

@@ -719,12 +719,12 @@ metadata:
       ConfigMap/development-agent-c32c59f5
       ConfigMap/development-agent-f33c3689
       ConfigMap/development-config-a4aa17c0
-      ConfigMap/development-gateway-af09c703
+      ConfigMap/development-gateway-df37b3b8
       ConfigMap/development-internal-auth-8e729965
       ConfigMap/development-verify-8e115a67
       ConfigMap/development-verify-61cb8411
       Job.batch/development-internal-auth-ccaaf48b
-      Job.batch/development-verify-954f666c
+      Job.batch/development-verify-86cd8f5d
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1199,7 +1199,7 @@ spec:
               - configMap:
                   name: development-agent-f33c3689
               - configMap:
-                  name: development-gateway-af09c703
+                  name: development-gateway-df37b3b8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1504,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-954f666c
+  name: development-verify-86cd8f5d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1517,7 +1517,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-c521ecfc
+        cdk8s-redis-sentinel/verifies: development-10426cd6
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

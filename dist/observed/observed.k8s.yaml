@@ -745,13 +745,13 @@ metadata:
       ConfigMap/observed-agent-c32c59f5
       ConfigMap/observed-agent-f33c3689
       ConfigMap/observed-config-615e17e8
-      ConfigMap/observed-gateway-af09c703
+      ConfigMap/observed-gateway-df37b3b8
       ConfigMap/observed-internal-auth-8e729965
       ConfigMap/observed-proxy-62dee08c
       ConfigMap/observed-verify-8e115a67
       ConfigMap/observed-verify-61cb8411
       Job.batch/observed-internal-auth-be6204d0
-      Job.batch/observed-verify-c4bcb82c
+      Job.batch/observed-verify-6b13c1d1
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1276,7 +1276,7 @@ spec:
               - configMap:
                   name: observed-agent-f33c3689
               - configMap:
-                  name: observed-gateway-af09c703
+                  name: observed-gateway-df37b3b8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -5238,7 +5238,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-c4bcb82c
+  name: observed-verify-6b13c1d1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5251,7 +5251,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-0196b962 observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-668fc7ee observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

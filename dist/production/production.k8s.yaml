@@ -700,12 +700,12 @@ metadata:
       ConfigMap/production-agent-c32c59f5
       ConfigMap/production-agent-f33c3689
       ConfigMap/production-config-2634f80a
-      ConfigMap/production-gateway-af09c703
+      ConfigMap/production-gateway-df37b3b8
       ConfigMap/production-internal-auth-8e729965
       ConfigMap/production-verify-8e115a67
       ConfigMap/production-verify-61cb8411
       Job.batch/production-internal-auth-a1f29467
-      Job.batch/production-verify-d3246cd2
+      Job.batch/production-verify-454298f3
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1179,7 +1179,7 @@ spec:
               - configMap:
                   name: production-agent-f33c3689
               - configMap:
-                  name: production-gateway-af09c703
+                  name: production-gateway-df37b3b8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-d3246cd2
+  name: production-verify-454298f3
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1497,7 +1497,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-23835b52
+        cdk8s-redis-sentinel/verifies: production-e486abf7
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

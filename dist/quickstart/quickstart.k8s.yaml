@@ -844,13 +844,13 @@ metadata:
       ConfigMap/quickstart-agent-f33c3689
       ConfigMap/quickstart-auth-8e729965
       ConfigMap/quickstart-config-a4aa17c0
-      ConfigMap/quickstart-gateway-af09c703
+      ConfigMap/quickstart-gateway-df37b3b8
       ConfigMap/quickstart-internal-auth-8e729965
       ConfigMap/quickstart-verify-8e115a67
       ConfigMap/quickstart-verify-61cb8411
       Job.batch/quickstart-auth-c94dccdb
       Job.batch/quickstart-internal-auth-9174ea2a
-      Job.batch/quickstart-verify-077a3d5c
+      Job.batch/quickstart-verify-5b34cfe2
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1327,7 +1327,7 @@ spec:
               - configMap:
                   name: quickstart-agent-f33c3689
               - configMap:
-                  name: quickstart-gateway-af09c703
+                  name: quickstart-gateway-df37b3b8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1634,7 +1634,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-077a3d5c
+  name: quickstart-verify-5b34cfe2
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1647,7 +1647,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-38d3b393
+        cdk8s-redis-sentinel/verifies: quickstart-c9c662d9
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

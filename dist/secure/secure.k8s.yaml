@@ -721,12 +721,12 @@ metadata:
       ConfigMap/secure-agent-c32c59f5
       ConfigMap/secure-agent-f33c3689
       ConfigMap/secure-config-9f14666c
-      ConfigMap/secure-gateway-af09c703
+      ConfigMap/secure-gateway-df37b3b8
       ConfigMap/secure-internal-auth-8e729965
       ConfigMap/secure-verify-8e115a67
       ConfigMap/secure-verify-61cb8411
       Job.batch/secure-internal-auth-7fb44e9c
-      Job.batch/secure-verify-7c78bda0
+      Job.batch/secure-verify-82ec0588
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1276,7 +1276,7 @@ spec:
               - configMap:
                   name: secure-agent-f33c3689
               - configMap:
-                  name: secure-gateway-af09c703
+                  name: secure-gateway-df37b3b8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1603,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-7c78bda0
+  name: secure-verify-82ec0588
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1616,7 +1616,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-a23f943e
+        cdk8s-redis-sentinel/verifies: secure-c6712673
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -52,6 +52,22 @@ describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
     expect(new Set(replies)).toEqual(new Set(['+OK\r\n', '-ERR max number of clients reached\r\n']));
   });
 
+  it.for([
+    ['a value that is too large', encode(['SET', 'key', 'x'.repeat(2 * MIB)])],
+    ['a protocol error before more requests', `*01\r\n${encode(['PING']).repeat(100_000)}`],
+    ['an inline command that is too long', `GET ${'x'.repeat(MIB)}`],
+  ])("keeps the server's last error if a write to it fails: %s", async ([, request]) => {
+    const { master, ports } = await relayedMaster(program);
+    await master.ask('CONFIG', 'SET', 'proto-max-bulk-len', '1mb');
+    const send = async () => {
+      const client = new RawClient(ports.master);
+      return client.exchange([LOGIN + request], 2).finally(() => client.socket.destroy());
+    };
+    const replies = [];
+    for (let round = 0; round < 30; round++) replies.push(...(await Promise.all(Array.from({ length: 10 }, send))));
+    expect(replies.filter((reply) => !reply.startsWith('+OK\r\n-ERR Protocol error: '))).toEqual([]);
+  });
+
   it.for(['2', '3'])("gives the relay's ports in INFO and ROLE with RESP%s", async (protocol) => {
     const master = await server(program);
     const ports = { master: await freePort(), read: await freePort(), member: master.port };

@@ -71,6 +71,7 @@ export class Wire {
     });
     this.socket.on('data', (chunk: Buffer) => handlers.data(chunk, chunk.length)).on('error', () => {});
     this.socket.once('close', () => this.reserve(0)).resume();
+    this.surviveFailedWrites();
   }
 
   /** Whether the sender should stop until `drained` is called. */
@@ -118,6 +119,21 @@ export class Wire {
   reset(): void {
     if (this.queued > 0 && !this.socket.destroyed) tcpSocketOf(this.socket).resetAndDestroy();
     this.socket.destroy();
+  }
+
+  /** Hides the errors of queued writes from the stream, which would otherwise close the socket with its unread data. */
+  private surviveFailedWrites(): void {
+    const { socket } = this;
+    const { _write: write, _writev: writeMany } = socket;
+    const attempt = (send: (sent: (error?: Error | null) => void) => void, done: () => void) => {
+      if (this.isBroken) return done();
+      send((error) => {
+        if (error) this.isBroken = true;
+        done();
+      });
+    };
+    socket._write = (chunk, encoding, done) => attempt((sent) => write.call(socket, chunk, encoding, sent), done);
+    socket._writev = (chunks, done) => attempt((sent) => writeMany?.call(socket, chunks, sent), done);
   }
 
   private reserve(bytes: number): void {
