@@ -696,11 +696,11 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-edd0a659
-      ConfigMap/application-agent-c32c59f5
-      ConfigMap/application-agent-f33c3689
+      ConfigMap/application-agent-a19b5158
+      ConfigMap/application-agent-f304fb4e
+      ConfigMap/application-agent-37b011aa
       ConfigMap/application-config-2634f80a
-      ConfigMap/application-gateway-df37b3b8
+      ConfigMap/application-gateway-681fe3b0
       ConfigMap/application-internal-auth-8e729965
       Job.batch/application-internal-auth-58d575cb
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -1169,13 +1169,13 @@ spec:
               - configMap:
                   name: application-config-2634f80a
               - configMap:
-                  name: application-agent-edd0a659
+                  name: application-agent-a19b5158
               - configMap:
-                  name: application-agent-c32c59f5
+                  name: application-agent-f304fb4e
               - configMap:
-                  name: application-agent-f33c3689
+                  name: application-agent-37b011aa
               - configMap:
-                  name: application-gateway-df37b3b8
+                  name: application-gateway-681fe3b0
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -832,9 +832,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-edd0a659
-      ConfigMap/cache-agent-c32c59f5
-      ConfigMap/cache-agent-f33c3689
+      ConfigMap/cache-agent-a19b5158
+      ConfigMap/cache-agent-f304fb4e
+      ConfigMap/cache-agent-37b011aa
       ConfigMap/cache-auth-8e729965
       ConfigMap/cache-config-696421ad
       ConfigMap/cache-internal-auth-8e729965
@@ -842,7 +842,7 @@ metadata:
       ConfigMap/cache-verify-61cb8411
       Job.batch/cache-auth-807421c8
       Job.batch/cache-internal-auth-9284dfe5
-      Job.batch/cache-verify-66c90603
+      Job.batch/cache-verify-60416752
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -1236,11 +1236,11 @@ spec:
               - configMap:
                   name: cache-config-696421ad
               - configMap:
-                  name: cache-agent-edd0a659
+                  name: cache-agent-a19b5158
               - configMap:
-                  name: cache-agent-c32c59f5
+                  name: cache-agent-f304fb4e
               - configMap:
-                  name: cache-agent-f33c3689
+                  name: cache-agent-37b011aa
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1535,7 +1535,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-66c90603
+  name: cache-verify-60416752
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1548,7 +1548,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-01f7d144
+        cdk8s-redis-sentinel/verifies: cache-21905513
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

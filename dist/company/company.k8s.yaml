@@ -865,18 +865,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-edd0a659
-      ConfigMap/company-agent-c32c59f5
-      ConfigMap/company-agent-f33c3689
+      ConfigMap/company-agent-a19b5158
+      ConfigMap/company-agent-f304fb4e
+      ConfigMap/company-agent-37b011aa
       ConfigMap/company-auth-8e729965
       ConfigMap/company-config-2634f80a
-      ConfigMap/company-gateway-df37b3b8
+      ConfigMap/company-gateway-681fe3b0
       ConfigMap/company-internal-auth-8e729965
       ConfigMap/company-verify-8e115a67
       ConfigMap/company-verify-61cb8411
       Job.batch/company-auth-1d4f010f
       Job.batch/company-internal-auth-59f08cd8
-      Job.batch/company-verify-aaecf613
+      Job.batch/company-verify-bcb9d486
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1373,13 +1373,13 @@ spec:
               - configMap:
                   name: company-config-2634f80a
               - configMap:
-                  name: company-agent-edd0a659
+                  name: company-agent-a19b5158
               - configMap:
-                  name: company-agent-c32c59f5
+                  name: company-agent-f304fb4e
               - configMap:
-                  name: company-agent-f33c3689
+                  name: company-agent-37b011aa
               - configMap:
-                  name: company-gateway-df37b3b8
+                  name: company-gateway-681fe3b0
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1692,7 +1692,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-aaecf613
+  name: company-verify-bcb9d486
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1705,7 +1705,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-9af18d29
+        cdk8s-redis-sentinel/verifies: company-4fcb68f7
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -715,16 +715,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-edd0a659
-      ConfigMap/development-agent-c32c59f5
-      ConfigMap/development-agent-f33c3689
+      ConfigMap/development-agent-a19b5158
+      ConfigMap/development-agent-f304fb4e
+      ConfigMap/development-agent-37b011aa
       ConfigMap/development-config-a4aa17c0
-      ConfigMap/development-gateway-df37b3b8
+      ConfigMap/development-gateway-681fe3b0
       ConfigMap/development-internal-auth-8e729965
       ConfigMap/development-verify-8e115a67
       ConfigMap/development-verify-61cb8411
       Job.batch/development-internal-auth-ccaaf48b
-      Job.batch/development-verify-86cd8f5d
+      Job.batch/development-verify-897121a6
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1193,13 +1193,13 @@ spec:
               - configMap:
                   name: development-config-a4aa17c0
               - configMap:
-                  name: development-agent-edd0a659
+                  name: development-agent-a19b5158
               - configMap:
-                  name: development-agent-c32c59f5
+                  name: development-agent-f304fb4e
               - configMap:
-                  name: development-agent-f33c3689
+                  name: development-agent-37b011aa
               - configMap:
-                  name: development-gateway-df37b3b8
+                  name: development-gateway-681fe3b0
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1504,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-86cd8f5d
+  name: development-verify-897121a6
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1517,7 +1517,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-10426cd6
+        cdk8s-redis-sentinel/verifies: development-87547d8a
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

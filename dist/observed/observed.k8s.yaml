@@ -741,17 +741,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-edd0a659
-      ConfigMap/observed-agent-c32c59f5
-      ConfigMap/observed-agent-f33c3689
+      ConfigMap/observed-agent-a19b5158
+      ConfigMap/observed-agent-f304fb4e
+      ConfigMap/observed-agent-37b011aa
       ConfigMap/observed-config-615e17e8
-      ConfigMap/observed-gateway-df37b3b8
+      ConfigMap/observed-gateway-681fe3b0
       ConfigMap/observed-internal-auth-8e729965
       ConfigMap/observed-proxy-62dee08c
       ConfigMap/observed-verify-8e115a67
       ConfigMap/observed-verify-61cb8411
       Job.batch/observed-internal-auth-be6204d0
-      Job.batch/observed-verify-6b13c1d1
+      Job.batch/observed-verify-736aea1e
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1270,13 +1270,13 @@ spec:
               - configMap:
                   name: observed-config-615e17e8
               - configMap:
-                  name: observed-agent-edd0a659
+                  name: observed-agent-a19b5158
               - configMap:
-                  name: observed-agent-c32c59f5
+                  name: observed-agent-f304fb4e
               - configMap:
-                  name: observed-agent-f33c3689
+                  name: observed-agent-37b011aa
               - configMap:
-                  name: observed-gateway-df37b3b8
+                  name: observed-gateway-681fe3b0
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -2400,7 +2400,7 @@ spec:
             runbook: |-
               A server has reached `maxclients`, so new clients, replicas and Sentinels cannot connect. Open connections keep working.
 
-              1. Run `cdkrs diagnose observed`. It names the pod with the most connections to the master. In `durable`, the server sees no client addresses, so compare the names in `CLIENT LIST`.
+              1. Run `cdkrs diagnose observed`. It names the pod with the most connections to the master.
               2. Restart that application, and fix its connection leak or shrink its pool.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} rejects new connections, because it has reached maxclients
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ClientLimitReached"}) == 1
@@ -5238,7 +5238,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-6b13c1d1
+  name: observed-verify-736aea1e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5251,7 +5251,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-668fc7ee observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-51af811f observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

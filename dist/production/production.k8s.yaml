@@ -696,16 +696,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-edd0a659
-      ConfigMap/production-agent-c32c59f5
-      ConfigMap/production-agent-f33c3689
+      ConfigMap/production-agent-a19b5158
+      ConfigMap/production-agent-f304fb4e
+      ConfigMap/production-agent-37b011aa
       ConfigMap/production-config-2634f80a
-      ConfigMap/production-gateway-df37b3b8
+      ConfigMap/production-gateway-681fe3b0
       ConfigMap/production-internal-auth-8e729965
       ConfigMap/production-verify-8e115a67
       ConfigMap/production-verify-61cb8411
       Job.batch/production-internal-auth-a1f29467
-      Job.batch/production-verify-454298f3
+      Job.batch/production-verify-725b16b0
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1173,13 +1173,13 @@ spec:
               - configMap:
                   name: production-config-2634f80a
               - configMap:
-                  name: production-agent-edd0a659
+                  name: production-agent-a19b5158
               - configMap:
-                  name: production-agent-c32c59f5
+                  name: production-agent-f304fb4e
               - configMap:
-                  name: production-agent-f33c3689
+                  name: production-agent-37b011aa
               - configMap:
-                  name: production-gateway-df37b3b8
+                  name: production-gateway-681fe3b0
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-454298f3
+  name: production-verify-725b16b0
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1497,7 +1497,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-e486abf7
+        cdk8s-redis-sentinel/verifies: production-46c4a979
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

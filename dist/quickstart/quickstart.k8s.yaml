@@ -839,18 +839,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-edd0a659
-      ConfigMap/quickstart-agent-c32c59f5
-      ConfigMap/quickstart-agent-f33c3689
+      ConfigMap/quickstart-agent-a19b5158
+      ConfigMap/quickstart-agent-f304fb4e
+      ConfigMap/quickstart-agent-37b011aa
       ConfigMap/quickstart-auth-8e729965
       ConfigMap/quickstart-config-a4aa17c0
-      ConfigMap/quickstart-gateway-df37b3b8
+      ConfigMap/quickstart-gateway-681fe3b0
       ConfigMap/quickstart-internal-auth-8e729965
       ConfigMap/quickstart-verify-8e115a67
       ConfigMap/quickstart-verify-61cb8411
       Job.batch/quickstart-auth-c94dccdb
       Job.batch/quickstart-internal-auth-9174ea2a
-      Job.batch/quickstart-verify-5b34cfe2
+      Job.batch/quickstart-verify-d5b04d0c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1321,13 +1321,13 @@ spec:
               - configMap:
                   name: quickstart-config-a4aa17c0
               - configMap:
-                  name: quickstart-agent-edd0a659
+                  name: quickstart-agent-a19b5158
               - configMap:
-                  name: quickstart-agent-c32c59f5
+                  name: quickstart-agent-f304fb4e
               - configMap:
-                  name: quickstart-agent-f33c3689
+                  name: quickstart-agent-37b011aa
               - configMap:
-                  name: quickstart-gateway-df37b3b8
+                  name: quickstart-gateway-681fe3b0
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1634,7 +1634,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-5b34cfe2
+  name: quickstart-verify-d5b04d0c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1647,7 +1647,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-c9c662d9
+        cdk8s-redis-sentinel/verifies: quickstart-165570bf
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

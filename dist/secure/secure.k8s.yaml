@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-edd0a659
-      ConfigMap/secure-agent-c32c59f5
-      ConfigMap/secure-agent-f33c3689
+      ConfigMap/secure-agent-a19b5158
+      ConfigMap/secure-agent-f304fb4e
+      ConfigMap/secure-agent-37b011aa
       ConfigMap/secure-config-9f14666c
-      ConfigMap/secure-gateway-df37b3b8
+      ConfigMap/secure-gateway-681fe3b0
       ConfigMap/secure-internal-auth-8e729965
       ConfigMap/secure-verify-8e115a67
       ConfigMap/secure-verify-61cb8411
       Job.batch/secure-internal-auth-7fb44e9c
-      Job.batch/secure-verify-82ec0588
+      Job.batch/secure-verify-ffa1da12
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1270,13 +1270,13 @@ spec:
               - configMap:
                   name: secure-config-9f14666c
               - configMap:
-                  name: secure-agent-edd0a659
+                  name: secure-agent-a19b5158
               - configMap:
-                  name: secure-agent-c32c59f5
+                  name: secure-agent-f304fb4e
               - configMap:
-                  name: secure-agent-f33c3689
+                  name: secure-agent-37b011aa
               - configMap:
-                  name: secure-gateway-df37b3b8
+                  name: secure-gateway-681fe3b0
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1603,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-82ec0588
+  name: secure-verify-ffa1da12
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1616,7 +1616,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-c6712673
+        cdk8s-redis-sentinel/verifies: secure-7e620972
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -690,9 +690,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-edd0a659
-      ConfigMap/shard-a-agent-c32c59f5
-      ConfigMap/shard-a-agent-f33c3689
+      ConfigMap/shard-a-agent-a19b5158
+      ConfigMap/shard-a-agent-f304fb4e
+      ConfigMap/shard-a-agent-37b011aa
       ConfigMap/shard-a-config-e60f6b82
       ConfigMap/shard-a-internal-auth-8e729965
       Job.batch/shard-a-internal-auth-a3b4b46f
@@ -1085,11 +1085,11 @@ spec:
               - configMap:
                   name: shard-a-config-e60f6b82
               - configMap:
-                  name: shard-a-agent-edd0a659
+                  name: shard-a-agent-a19b5158
               - configMap:
-                  name: shard-a-agent-c32c59f5
+                  name: shard-a-agent-f304fb4e
               - configMap:
-                  name: shard-a-agent-f33c3689
+                  name: shard-a-agent-37b011aa
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1998,9 +1998,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-edd0a659
-      ConfigMap/shard-b-agent-c32c59f5
-      ConfigMap/shard-b-agent-f33c3689
+      ConfigMap/shard-b-agent-a19b5158
+      ConfigMap/shard-b-agent-f304fb4e
+      ConfigMap/shard-b-agent-37b011aa
       ConfigMap/shard-b-config-e60f6b82
       ConfigMap/shard-b-internal-auth-8e729965
       Job.batch/shard-b-internal-auth-133c020e
@@ -2393,11 +2393,11 @@ spec:
               - configMap:
                   name: shard-b-config-e60f6b82
               - configMap:
-                  name: shard-b-agent-edd0a659
+                  name: shard-b-agent-a19b5158
               - configMap:
-                  name: shard-b-agent-c32c59f5
+                  name: shard-b-agent-f304fb4e
               - configMap:
-                  name: shard-b-agent-f33c3689
+                  name: shard-b-agent-37b011aa
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -3306,9 +3306,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-edd0a659
-      ConfigMap/shard-c-agent-c32c59f5
-      ConfigMap/shard-c-agent-f33c3689
+      ConfigMap/shard-c-agent-a19b5158
+      ConfigMap/shard-c-agent-f304fb4e
+      ConfigMap/shard-c-agent-37b011aa
       ConfigMap/shard-c-config-e60f6b82
       ConfigMap/shard-c-internal-auth-8e729965
       Job.batch/shard-c-internal-auth-22ae4973
@@ -3701,11 +3701,11 @@ spec:
               - configMap:
                   name: shard-c-config-e60f6b82
               - configMap:
-                  name: shard-c-agent-edd0a659
+                  name: shard-c-agent-a19b5158
               - configMap:
-                  name: shard-c-agent-c32c59f5
+                  name: shard-c-agent-f304fb4e
               - configMap:
-                  name: shard-c-agent-f33c3689
+                  name: shard-c-agent-37b011aa
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -34,6 +34,9 @@ export interface RelayAccess {
 /** The gateway's HTTP path to which the agent POSTs before it pauses the master for a switchover. */
 export const DRAIN_PATH = '/drain';
 
+/** The gateway's HTTP path that replies to a POST with the `HostConnections` of the relay's busiest clients. */
+export const CLIENTS_PATH = '/clients';
+
 /** The gateway's HTTP path whose response to a POST never ends, and has a byte at least every `GATEWAY_HEARTBEAT_MS`. */
 export const GATEWAY_HEARTBEAT_PATH = '/heartbeat';
 export const GATEWAY_HEARTBEAT_MS = 1000;

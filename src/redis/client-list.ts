@@ -28,7 +28,7 @@ export function isRelayed({ field }: ListedClient): boolean {
 }
 
 /** The host of the clients on the server's Unix socket. */
-export const RELAY_HOST = 'relay';
+const RELAY_HOST = 'relay';
 
 /** Returns the IP address in a client's address, such as `[::1]:5000`, or `RELAY_HOST`. */
 export function hostOf(address: string): string {
@@ -45,15 +45,23 @@ export function unreadOutputOf({ host, field }: ListedClient): UnreadOutput {
   };
 }
 
-/** Returns the number of connections from each IP address, highest first. */
-export function connectionsByHost(clients: readonly ListedClient[]): HostConnections[] {
+/** Counts a client as one connection of its host. */
+export function connectionOf({ host, field }: ListedClient): HostConnections {
+  const isIdle = Number(field('idle')) * 1000 >= EVIDENCE_WINDOW_MS && !/[bP]/.test(field('flags'));
+  return { host, connections: 1, idle: Number(isIdle) };
+}
+
+const REPORTED_HOSTS = 5;
+
+/** Adds up the connections of each IP address, and returns the addresses with the most, highest first. */
+export function busiestHosts(counts: readonly HostConnections[]): HostConnections[] {
   const hosts = new Map<string, HostConnections>();
-  for (const { host, field } of clients) {
+  for (const count of counts) {
+    const { host } = count;
     const { connections = 0, idle = 0 } = hosts.get(host) ?? {};
-    const isIdle = Number(field('idle')) * 1000 >= EVIDENCE_WINDOW_MS && !/[bP]/.test(field('flags'));
-    hosts.set(host, { host, connections: connections + 1, idle: idle + Number(isIdle) });
+    hosts.set(host, { host, connections: connections + count.connections, idle: idle + count.idle });
   }
-  return [...hosts.values()].sort((a, b) => b.connections - a.connections);
+  return [...hosts.values()].sort((a, b) => b.connections - a.connections).slice(0, REPORTED_HOSTS);
 }
 
 /**

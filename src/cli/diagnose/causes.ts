@@ -1,7 +1,6 @@
 import { EVENT_WINDOW_SECONDS } from '../../contract/conditions.js';
 import type { KeyScan, KeySize, ServerEvidence, SlowCommand } from '../../contract/evidence.js';
 import { bytesText, memoryText, percentText, ratesOf } from '../../contract/workload.js';
-import { RELAY_HOST } from '../../redis/client-list.js';
 import { numberIn, pairsIn } from '../../redis/info.js';
 import { workloadIn } from '../../redis/workload.js';
 import { groupBy } from '../shared/collections.js';
@@ -271,8 +270,6 @@ function connectionLeak({ pod, hosts, increase, workload }: Measurements): Cause
   if (!leak) return [];
   const added = increase('connected_clients');
   const isGrowing = added >= LEAKED_CONNECTIONS / 100;
-  // The pools of all applications come through the relay of `durable`.
-  if (!isGrowing && leak.host === RELAY_HOST) return [];
   const message = `A client at ${leak.host} holds ${leak.connections} connections, of which ${leak.idle} are idle.`;
   const fix =
     'Make the application reuse or close its connections. If that address is a proxy, check the clients behind it.';

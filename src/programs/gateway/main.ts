@@ -4,6 +4,7 @@
 import { join } from 'node:path';
 import { GATEWAY_PORT, MEMBER_REDIS_PORT, REDIS_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import {
+  CLIENTS_PATH,
   DRAIN_PATH,
   FSYNC_HEARTBEAT,
   GATEWAY_HEARTBEAT_MS,
@@ -14,7 +15,14 @@ import {
   TERM_FILE,
 } from '../../contract/relay.js';
 import { AOF_DIR } from '../../redis/aof-manifest.js';
-import { type HttpExchange, type HttpHandler, metricsReply, probeReply, serveHttp } from '../runtime/http.js';
+import {
+  type HttpExchange,
+  type HttpHandler,
+  jsonReply,
+  metricsReply,
+  probeReply,
+  serveHttp,
+} from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { renderMetrics } from '../runtime/metrics.js';
 import { terminatorOptions } from './certificate.js';
@@ -31,6 +39,7 @@ async function main(): Promise<void> {
   const metrics = () => [...frontMetrics(fronts), ...(relay?.metrics() ?? [])];
   const post: HttpHandler = (exchange) => {
     if (relay && exchange.path === DRAIN_PATH) return relay.drain().then(() => ({ status: 200, body: 'drained' }));
+    if (relay && exchange.path === CLIENTS_PATH) return jsonReply(relay.hosts());
     if (relay && exchange.path === GATEWAY_HEARTBEAT_PATH)
       return sendHeartbeats(exchange, relay, () => relay.refused() + refusedBy(fronts));
     return { status: 404, body: 'not found' };

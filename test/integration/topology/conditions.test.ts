@@ -39,7 +39,7 @@ it('status is unhealthy while the master refuses writes or clients, and gives th
   await recovers(rehearsal);
 
   await client.send(['CONFIG', 'SET', 'maxclients', '5']);
-  await reports(rehearsal, 'ClientLimitReached', /\d+ of 5 are open\. \d+ of them come from relay\./);
+  await reports(rehearsal, 'ClientLimitReached', /\d+ of 5 are open\. \d+ of them come from 127\./);
   client.close();
 }, 180_000);
 

@@ -1,10 +1,14 @@
 // @module-tag long
-import { expect, it } from 'vitest';
+import { connect } from 'node:net';
+import { connect as connectTls } from 'node:tls';
+import { expect, it, onTestFinished } from 'vitest';
 import { causesOf } from '../../../src/cli/diagnose/causes.js';
 import type { PodEvidence } from '../../../src/contract/evidence.js';
-import { Drill, Engine, Profile } from '../../../src/index.js';
+import { Drill, Engine, Profile, Tls } from '../../../src/index.js';
+import { encode } from '../../../src/redis/encode.js';
 import { INSTALLED } from '../../support/configured-server.js';
 import { inAgent, inAgentWithInput } from './support/in-agent.js';
+import { healthyRehearsal } from './support/rehearsed.js';
 import { repeatDuringTest } from './support/repeat.js';
 import { untilEvaluated } from './support/status.js';
 import { loginOf, sendAs, startWithUsers } from './support/users.js';
@@ -62,3 +66,29 @@ it.each(INSTALLED.map(({ kind }, i) => ({ kind, profile: i === 0 ? Profile.ASYNC
   },
   120_000,
 );
+
+it.for([
+  ['durable', {}],
+  ['durable with TLS', { tls: Tls.fromSecret() }],
+  ['async', { profile: Profile.ASYNC }],
+] as const)('in %s, the evidence counts the idle connections of each application', async ([, props]) => {
+  const { rehearsal, master } = await healthyRehearsal(props);
+  const { addressOf, redisPort: port, password = '', tls } = rehearsal.endpoints;
+  const open = (localAddress: string, count: number, command: string[]) => {
+    for (let opened = 0; opened < count; opened++) {
+      const options = { host: addressOf(master), port, localAddress };
+      const socket = tls ? connectTls({ ...options, ...tls }) : connect(options);
+      socket.on('error', () => {}).write(encode(['AUTH', password]) + encode(command));
+      onTestFinished(() => void socket.destroy());
+    }
+  };
+  open('127.0.0.7', 40, ['GET', 'key']);
+  open('127.0.0.8', 15, ['BLPOP', 'jobs', '0']);
+  open('127.0.0.8', 15, ['SUBSCRIBE', 'news']);
+  const busiest = async () =>
+    (await inAgent<PodEvidence>(rehearsal, master, 'diagnose', '0')).server?.hosts.slice(0, 2);
+  await expect.poll(busiest, { timeout: 30_000 }).toEqual([
+    { host: '127.0.0.7', connections: 40, idle: 40 },
+    { host: '127.0.0.8', connections: 30, idle: 0 },
+  ]);
+});

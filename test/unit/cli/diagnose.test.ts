@@ -39,7 +39,6 @@ test.each<[string, MeasuredPod, string[], Deviation?]>([
   ['one command that the kernel has interrupted', measured({ cmdstat_hget: 'calls=1,usec=90000' }), []],
   ['a cache that evicts slowly', measured({ evicted_keys: '30' }), []],
   ['a large pool that is in use', measured({}, { hosts: [{ host: '10.1.0.9', connections: 900, idle: 40 }] }), []],
-  ['idle pools behind the relay', measured({}, { hosts: [{ host: 'relay', connections: 900, idle: 800 }] }), []],
   [
     'a leak that has stopped growing',
     measured({}, { hosts: [{ host: '10.1.0.9', connections: 900, idle: 800 }] }),

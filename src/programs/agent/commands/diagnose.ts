@@ -8,11 +8,12 @@ import {
   type ServerEvidence,
   type SlowCommand,
 } from '../../../contract/evidence.js';
-import { clientsIn, connectionsByHost, hostOf, unreadOutputOf } from '../../../redis/client-list.js';
+import { clientsIn, hostOf, unreadOutputOf } from '../../../redis/client-list.js';
 import { Connection } from '../../../redis/connection.js';
 import { type Info, keyCounts, numberIn, parseInfo, totalKeys } from '../../../redis/info.js';
 import { BACKUP_USER, INTERNAL_USERS, TEST_AUTH } from '../../../redis/internal-users.js';
 import { describe, type Reply } from '../../../redis/outcome.js';
+import { clientHosts } from '../clients/client-hosts.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { AGENT_LIMITS } from '../connections/link.js';
 import { listedUsers } from '../secrets/accounts.js';
@@ -21,7 +22,6 @@ import { localEndpoint } from './cli-login.js';
 /** The timeout of each command. A server that is blocked by slow commands replies only between them. */
 const COMMAND_TIMEOUT_MS = 8000;
 const SLOW_LOG_ENTRIES = 128;
-const REPORTED_HOSTS = 5;
 /** Matches the names that the topology's own processes give their connections. */
 const INTERNAL_CLIENT = /^(agent|sentinel|gateway)-|^diagnose$/;
 
@@ -34,7 +34,7 @@ export async function collectEvidence(settings: AgentSettings, scanMs: number): 
   setPriority(constants.priority.PRIORITY_LOW);
   const users = ['default', BACKUP_USER, ...listedUsers(settings).map(({ name }) => name)];
   const readServer = async (send: Send): Promise<PodEvidence> => {
-    const [server, denials] = await Promise.all([serverEvidence(send), denialsOf(send, 'server', users)]);
+    const [server, denials] = await Promise.all([serverEvidence(send, settings), denialsOf(send, 'server', users)]);
     if (scanMs === 0 || server.after.role !== 'slave') return { server, denials };
     return scanKeys(send, new Map(Object.entries(server.after)), scanMs).then(
       (scan) => ({ server, denials, scan }),
@@ -67,7 +67,7 @@ async function connected<T>(settings: AgentSettings, part: 'redis' | 'sentinel',
   }
 }
 
-async function serverEvidence(send: Send): Promise<ServerEvidence> {
+async function serverEvidence(send: Send, settings: AgentSettings): Promise<ServerEvidence> {
   const before = await infoOf(send);
   await sleep(EVIDENCE_WINDOW_MS);
   const [after, slowLog, latency, clientList] = await Promise.all([
@@ -86,7 +86,7 @@ async function serverEvidence(send: Send): Promise<ServerEvidence> {
     after: Object.fromEntries(after),
     slowLog: await slowCommands(send, (slowLog as SlowLogEntry[]).filter(isFromApplication), now),
     latency: (latency as [string, number, number][]).map(([event, at, ms]) => ({ event, ageSeconds: now - at, ms })),
-    hosts: connectionsByHost(clients).slice(0, REPORTED_HOSTS),
+    hosts: await clientHosts(clients, settings),
     readers: biggest(clients.map(unreadOutputOf).filter(({ bytes }) => bytes > 0)),
   };
 }

@@ -1,10 +1,11 @@
 import { MARK_KEY } from '../../../contract/agent-keys.js';
 import type { ChangedUser, RuntimeChanges, WriteRefusal } from '../../../contract/conditions.js';
-import { clientsIn, connectionsByHost } from '../../../redis/client-list.js';
+import { clientsIn } from '../../../redis/client-list.js';
 import { type Info, parseInfo } from '../../../redis/info.js';
 import { USER_PREFIX } from '../../../redis/internal-users.js';
 import { describe, type Failure, isList } from '../../../redis/outcome.js';
 import { WORKLOAD_SECTIONS, workloadIn } from '../../../redis/workload.js';
+import { clientHosts } from '../clients/client-hosts.js';
 import { Periodic } from '../common/periodic.js';
 import { Link } from '../connections/link.js';
 import { serverLink } from '../connections/server-connections.js';
@@ -171,7 +172,8 @@ export class WorkloadMonitor {
   /** `cdkrs diagnose` cannot connect to a full server, so the agent lists the clients. */
   private async findBusiestHost(): Promise<WriteRefusal> {
     const outcome = this.link && (await this.link.request(['CLIENT', 'LIST'], TEST_WRITE_TIMEOUT_MS));
-    const [first] = outcome?.kind === 'reply' ? connectionsByHost(clientsIn(String(outcome.reply))) : [];
+    const clients = outcome?.kind === 'reply' ? clientsIn(String(outcome.reply)) : [];
+    const [first] = await clientHosts(clients, this.context.settings);
     return { reason: 'MaxClients', message: first ? `${first.connections} of them come from ${first.host}.` : '' };
   }
 }

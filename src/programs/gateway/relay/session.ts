@@ -1,4 +1,5 @@
 import { connect } from 'node:net';
+import { EVIDENCE_WINDOW_MS, type HostConnections } from '../../../contract/evidence.js';
 import type { RelayPort, RelaySession } from '../drive/host.js';
 import type { Relay } from '../drive/relay.js';
 import { type Entry, errorReplies, Outbox, UNDECIDED, UNHELD } from './outbox.js';
@@ -49,6 +50,7 @@ export class Session implements RelaySession, RouterSession {
   private repliesEnded = false;
   private isClosed = false;
   private ticks = 0;
+  private lastRequestTick = 0;
   private lingeredTicks = 0;
 
   constructor(
@@ -77,6 +79,13 @@ export class Session implements RelaySession, RouterSession {
 
   get hasLoggedIn(): boolean {
     return this.router.replies.hasSucceeded;
+  }
+
+  /** Counts this client as one connection of its host. */
+  get connection(): HostConnections {
+    const isQuiet = (this.ticks - this.lastRequestTick) * SESSION_TICK_MS >= EVIDENCE_WINDOW_MS;
+    const host = this.client.socket.remoteAddress?.replace(/^::ffff:/, '') ?? 'a closed connection';
+    return { host, connections: 1, idle: Number(isQuiet && this.router.replies.isIdle) };
   }
 
   requestAdmission(): void {
@@ -206,6 +215,7 @@ export class Session implements RelaySession, RouterSession {
 
   private receive(bytes: Buffer, length: number): void {
     if (this.isClosed) return;
+    this.lastRequestTick = this.ticks;
     const { unread } = this;
     this.setUnread(unread.length > 0 ? Buffer.concat([unread, bytes.subarray(0, length)]) : copyOf(bytes, 0, length));
     this.resume();

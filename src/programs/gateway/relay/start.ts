@@ -1,7 +1,9 @@
 import { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import type { EngineKind } from '../../../contract/engine/engine.js';
+import type { HostConnections } from '../../../contract/evidence.js';
 import type { RelayAccess, RelayEvent } from '../../../contract/relay.js';
+import { busiestHosts } from '../../../redis/client-list.js';
 import { ask } from '../../../redis/connection.js';
 import type { Logger } from '../../runtime/log.js';
 import { counter, gauge, type MetricFamily } from '../../runtime/metrics.js';
@@ -48,6 +50,8 @@ export interface RunningRelay {
   drain(): Promise<void>;
   /** Returns the number of clients that the connection limit has refused. */
   refused(): number;
+  /** Returns the addresses with the most connections. */
+  hosts(): HostConnections[];
   /** Whether the relay fsyncs the master's file, so that the server need not. */
   fsyncs(): boolean;
   /** Emits `change` when that may have changed. */
@@ -131,6 +135,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   return {
     drain: () => new Promise((resolve) => relay.drain(resolve)),
     refused: () => report.refused,
+    hosts: () => busiestHosts([...sessions].map(({ connection }) => connection)),
     fsyncs: () => file.replacesServerFsync,
     fsyncEvents,
     metrics: () => [
