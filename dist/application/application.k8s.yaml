@@ -696,8 +696,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-a19b5158
-      ConfigMap/application-agent-f304fb4e
+      ConfigMap/application-agent-318d496e
+      ConfigMap/application-agent-f671afb4
       ConfigMap/application-agent-37b011aa
       ConfigMap/application-config-2634f80a
       ConfigMap/application-gateway-681fe3b0
@@ -1169,9 +1169,9 @@ spec:
               - configMap:
                   name: application-config-2634f80a
               - configMap:
-                  name: application-agent-a19b5158
+                  name: application-agent-318d496e
               - configMap:
-                  name: application-agent-f304fb4e
+                  name: application-agent-f671afb4
               - configMap:
                   name: application-agent-37b011aa
               - configMap:

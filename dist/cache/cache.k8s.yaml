@@ -832,8 +832,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-a19b5158
-      ConfigMap/cache-agent-f304fb4e
+      ConfigMap/cache-agent-318d496e
+      ConfigMap/cache-agent-f671afb4
       ConfigMap/cache-agent-37b011aa
       ConfigMap/cache-auth-8e729965
       ConfigMap/cache-config-696421ad
@@ -842,7 +842,7 @@ metadata:
       ConfigMap/cache-verify-61cb8411
       Job.batch/cache-auth-807421c8
       Job.batch/cache-internal-auth-9284dfe5
-      Job.batch/cache-verify-60416752
+      Job.batch/cache-verify-912927f9
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -1236,9 +1236,9 @@ spec:
               - configMap:
                   name: cache-config-696421ad
               - configMap:
-                  name: cache-agent-a19b5158
+                  name: cache-agent-318d496e
               - configMap:
-                  name: cache-agent-f304fb4e
+                  name: cache-agent-f671afb4
               - configMap:
                   name: cache-agent-37b011aa
         - name: internal-auth
@@ -1535,7 +1535,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-60416752
+  name: cache-verify-912927f9
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1548,7 +1548,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-21905513
+        cdk8s-redis-sentinel/verifies: cache-8d77e4e8
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

@@ -865,8 +865,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-a19b5158
-      ConfigMap/company-agent-f304fb4e
+      ConfigMap/company-agent-318d496e
+      ConfigMap/company-agent-f671afb4
       ConfigMap/company-agent-37b011aa
       ConfigMap/company-auth-8e729965
       ConfigMap/company-config-2634f80a
@@ -876,7 +876,7 @@ metadata:
       ConfigMap/company-verify-61cb8411
       Job.batch/company-auth-1d4f010f
       Job.batch/company-internal-auth-59f08cd8
-      Job.batch/company-verify-bcb9d486
+      Job.batch/company-verify-f77eb521
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1373,9 +1373,9 @@ spec:
               - configMap:
                   name: company-config-2634f80a
               - configMap:
-                  name: company-agent-a19b5158
+                  name: company-agent-318d496e
               - configMap:
-                  name: company-agent-f304fb4e
+                  name: company-agent-f671afb4
               - configMap:
                   name: company-agent-37b011aa
               - configMap:
@@ -1692,7 +1692,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-bcb9d486
+  name: company-verify-f77eb521
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1705,7 +1705,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-4fcb68f7
+        cdk8s-redis-sentinel/verifies: company-4d7057f5
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -715,8 +715,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-a19b5158
-      ConfigMap/development-agent-f304fb4e
+      ConfigMap/development-agent-318d496e
+      ConfigMap/development-agent-f671afb4
       ConfigMap/development-agent-37b011aa
       ConfigMap/development-config-a4aa17c0
       ConfigMap/development-gateway-681fe3b0
@@ -724,7 +724,7 @@ metadata:
       ConfigMap/development-verify-8e115a67
       ConfigMap/development-verify-61cb8411
       Job.batch/development-internal-auth-ccaaf48b
-      Job.batch/development-verify-897121a6
+      Job.batch/development-verify-5b9d1d39
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1193,9 +1193,9 @@ spec:
               - configMap:
                   name: development-config-a4aa17c0
               - configMap:
-                  name: development-agent-a19b5158
+                  name: development-agent-318d496e
               - configMap:
-                  name: development-agent-f304fb4e
+                  name: development-agent-f671afb4
               - configMap:
                   name: development-agent-37b011aa
               - configMap:
@@ -1504,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-897121a6
+  name: development-verify-5b9d1d39
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1517,7 +1517,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-87547d8a
+        cdk8s-redis-sentinel/verifies: development-b53abc03
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -741,8 +741,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-a19b5158
-      ConfigMap/observed-agent-f304fb4e
+      ConfigMap/observed-agent-318d496e
+      ConfigMap/observed-agent-f671afb4
       ConfigMap/observed-agent-37b011aa
       ConfigMap/observed-config-615e17e8
       ConfigMap/observed-gateway-681fe3b0
@@ -751,7 +751,7 @@ metadata:
       ConfigMap/observed-verify-8e115a67
       ConfigMap/observed-verify-61cb8411
       Job.batch/observed-internal-auth-be6204d0
-      Job.batch/observed-verify-736aea1e
+      Job.batch/observed-verify-9f101c4e
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1270,9 +1270,9 @@ spec:
               - configMap:
                   name: observed-config-615e17e8
               - configMap:
-                  name: observed-agent-a19b5158
+                  name: observed-agent-318d496e
               - configMap:
-                  name: observed-agent-f304fb4e
+                  name: observed-agent-f671afb4
               - configMap:
                   name: observed-agent-37b011aa
               - configMap:
@@ -5238,7 +5238,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-736aea1e
+  name: observed-verify-9f101c4e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5251,7 +5251,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-51af811f observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-f3677e08 observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-agent-a19b5158
+  name: observed-agent-318d496e
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program cf5c4234, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 037de40d, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -944,31 +944,31 @@ data:
     "total_commands_processed"),commandSeconds:r(/^cmdstat_/,"usec")/1e6,cpuSeconds:e("used_cpu_sys_main_thread")+e("used_cpu_user_main_thread"),hits:e("keyspace_hi\
     ts"),misses:e("keyspace_misses"),evictedKeys:e("evicted_keys"),errors:e("total_error_replies"),oomErrors:n("errorstat_OOM","count"),refusedSubscriptions:n("cmds\
     tat_subscribe","rejected_calls"),"maxmemory-clients":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e(
-    "rejected_connections")}}}var gA=1500;async function ji(t,{local:e,gatewayPort:n}){let r=t.filter(i=>!Bp(i)).map(Vp);if(n===void 0)return Hd(r);let o=await ni({host:e,port:n,path:Ru,method:"\
-    POST",agent:!1,timeout:gA}).then(i=>JSON.parse(i)).catch(()=>[]);return Hd([...r,...o])}var Kh=require("node:path");var Qc=require("node:path");var SA=.75,vA=.5,wA=.1,bA=.01,Uh=16*2**20;function Xc({limit:t,configured:e}){return Math.max(SA*t,ii(e))}function Bh(t,e,n){let{limit:r,configured:s,current:o,
-    isCache:i}=n;if(!i)return s;let a=[t,...e],d=Xc(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=vA*(r-d)*Math.max(0,1-t.used/s),l=a.map(({used:f,dataset:m,
-    occupied:y})=>Math.max(f+d+c-y,f-m+wA*s)),u=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-Uh))),p=Math.min(bA*s,Uh/2);return u<s&&Math.abs(u-o)<p?o:u}var qh="maxmemory-lowered.json",RA=4e5,zc=100,Jc=1e4,EA=2**18,AA=Jc+2e3,Hh=["INFO","memory","replication"];function Gh(t){return JSON.parse(I((0,Qc.join)(t,qh))??
-    "null")??void 0}function Yh(t,e){let n=Gh(t);return n?.run===e?n?.configured:void 0}var $i=class{constructor(e){this.context=e;this.lowering=Gh(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
+    "rejected_connections")}}}var Kh=require("node:path");var Qc=require("node:path");var gA=.75,SA=.5,vA=.1,wA=.01,Uh=16*2**20;function Xc({limit:t,configured:e}){return Math.max(gA*t,ii(e))}function Bh(t,e,n){let{limit:r,configured:s,current:o,
+    isCache:i}=n;if(!i)return s;let a=[t,...e],d=Xc(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=SA*(r-d)*Math.max(0,1-t.used/s),l=a.map(({used:f,dataset:m,
+    occupied:y})=>Math.max(f+d+c-y,f-m+vA*s)),u=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-Uh))),p=Math.min(wA*s,Uh/2);return u<s&&Math.abs(u-o)<p?o:u}var qh="maxmemory-lowered.json",bA=4e5,zc=100,Jc=1e4,RA=2**18,EA=Jc+2e3,Hh=["INFO","memory","replication"];function Gh(t){return JSON.parse(I((0,Qc.join)(t,qh))??
+    "null")??void 0}function Yh(t,e){let n=Gh(t);return n?.run===e?n?.configured:void 0}var ji=class{constructor(e){this.context=e;this.lowering=Gh(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
     return this.lowering?.run===this.run?this.lowering?.configured:void 0}tick(){return!this.isScheduled&&(this.isMaster||this.checkedRun!==this.run)&&this.schedule(
     0),this.checkedRun=this.run,1/0}get run(){return this.context.observed.server.run}get isMaster(){return E(this.context.observed)?.role==="master"}schedule(e){if(this.
     isScheduled=this.isMaster||this.loweredFrom!==void 0,!this.isScheduled)return;let n=()=>this.check().catch(r=>(this.context.log(W(`lowering maxmemory: ${r.message}`)),
     Jc));setTimeout(async()=>this.schedule(await n()),e).unref()}async check(){let{plan:e,settings:n,clock:r,transport:s}=this.context,o=s.localServer,i=await o?.replyTo(
     Hh);if(!o||typeof i!="string")return zc;let a=z(i),d=re(a,"maxmemory",0),c=this.loweredFrom??d,l=Vh(a),u=[...this.replicas.values()].filter(({at:b})=>r.now()-b<
-    AA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?Bh(l,u,f):c;await this.
+    EA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?Bh(l,u,f):c;await this.
     apply(o,m,c);let y=[{...l,address:e.me},...u];for(let{address:b,resident:R}of y)R>Xc(f)&&s.servers.link(b)?.request(["MEMORY","PURGE"]);let S=m<c,w=re(a,"master\
-    _repl_offset",0);(S||Math.abs(w-this.replicasReadAtOffset)>=EA)&&this.readReplicas(w);let A=n.memory-Math.max(...y.map(({resident:b})=>b));return S?zc:Math.min(
-    Jc,Math.max(zc,A/RA))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=z(String(await r.servers.link(
+    _repl_offset",0);(S||Math.abs(w-this.replicasReadAtOffset)>=RA)&&this.readReplicas(w);let A=n.memory-Math.max(...y.map(({resident:b})=>b));return S?zc:Math.min(
+    Jc,Math.max(zc,A/bA))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=z(String(await r.servers.link(
     i)?.replyTo(Hh)));a.get("master_link_status")==="up"&&this.replicas.set(i,{...Vh(a),address:i,at:s.now()})};for(let{address:i,online:a}of E(n)?.replicas??[])a&&
     o(i)}async apply(e,n,r){let{settings:s,log:o}=this.context,i=(0,Qc.join)(s.runDir,qh);if(this.loweredFrom===void 0){if(n===r)return;let d={run:this.run,configured:r};
     q(i,JSON.stringify(d)),this.lowering=d,o(g("maxmemory-lowered",{maxmemoryBytes:n}))}!await e.runAll([["CONFIG","SET","maxmemory",`${n}`]])||n!==r||(H(i),this.lowering=
     void 0,o(g("maxmemory-restored",{maxmemoryBytes:n})))}};function Vh(t){let e=s=>re(t,s,0),n=e("used_memory")-e("mem_not_counted_for_evict"),r=e("mem_fragmentati\
-    on_bytes")-Math.max(0,e("allocator_rss_bytes"));return{used:n,dataset:e("used_memory_dataset"),resident:e("used_memory_rss"),occupied:n+r}}var xA="server-baseline.json",MA=[/^(activedefrag$|repl-diskless-sync-|tls-.*-file$|shutdown-on-sigterm$|(master|primary)user$)/,/^replica(of|-priority|-announce-ip|-serve-stale-data)$/,
-    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function Xh(t,e,n){let r=await OA(t,n);if(!r)return;let s=kA(r,(0,Kh.join)(e,xA)),o=`${Yh(e,n)??
+    on_bytes")-Math.max(0,e("allocator_rss_bytes"));return{used:n,dataset:e("used_memory_dataset"),resident:e("used_memory_rss"),occupied:n+r}}var AA="server-baseline.json",xA=[/^(activedefrag$|repl-diskless-sync-|tls-.*-file$|shutdown-on-sigterm$|(master|primary)user$)/,/^replica(of|-priority|-announce-ip|-serve-stale-data)$/,
+    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function Xh(t,e,n){let r=await MA(t,n);if(!r)return;let s=OA(r,(0,Kh.join)(e,AA)),o=`${Yh(e,n)??
     r.settings.maxmemory}`;return{users:r.users.filter(i=>!s.users.includes(i)),settings:Object.entries({...r.settings,maxmemory:o}).map(([i,a])=>({setting:i,found:a,
-    expected:s.settings[i]??a})).filter(({found:i,expected:a})=>i!==a)}}async function OA(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),t.replyTo(["CO\
-    NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!Zf(o)&&!MA.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
-    no)),settings:Object.fromEntries([...xe(r)].filter(([o])=>s(o)))}}function kA(t,e){let n=JSON.parse(I(e)??"null");return n?.run===t.run?n:(q(e,JSON.stringify(t)),
-    t)}var as=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[re(e,"unexpected_error_replies",0),PA(
+    expected:s.settings[i]??a})).filter(({found:i,expected:a})=>i!==a)}}async function MA(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),t.replyTo(["CO\
+    NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!Zf(o)&&!xA.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
+    no)),settings:Object.fromEntries([...xe(r)].filter(([o])=>s(o)))}}function OA(t,e){let n=JSON.parse(I(e)??"null");return n?.run===t.run?n:(q(e,JSON.stringify(t)),
+    t)}var kA=1500;async function $i(t,{local:e,gatewayPort:n}){let r=t.filter(i=>!Bp(i)).map(Vp);if(n===void 0)return Hd(r);let o=await ni({host:e,port:n,path:Ru,method:"\
+    POST",agent:!1,timeout:kA}).then(i=>JSON.parse(i)).catch(()=>[]);return Hd([...r,...o])}var as=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[re(e,"unexpected_error_replies",0),PA(
     e)],o=r>this.rejections&&e.get("role")==="slave",i=[...s].filter(([l,u])=>u>(this.failures.get(l)??0));[this.rejections,this.failures]=[r,s];let a=i.map(([l])=>l).
     filter(l=>!this.found.has(l));if(!o||a.length===0)return[];let d=await n.replyTo(["COMMAND","INFO",...a]),c=a.filter((l,u)=>{let p=d&&K(d)?d[u]:void 0,f=p&&K(p)?
     p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function PA(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
@@ -994,7 +994,7 @@ data:
     if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.
     history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():
     {reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),n=e?.kind===
-    "reply"?Wt(String(e.reply)):[],[r]=await ji(n,this.context.settings);return{reason:"MaxClients",message:r?`${r.connections} of them come from ${r.host}.`:""}}};function Qh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    "reply"?Wt(String(e.reply)):[],[r]=await $i(n,this.context.settings);return{reason:"MaxClients",message:r?`${r.connections} of them come from ${r.host}.`:""}}};function Qh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
     JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Zh(t,e,n){
     let{master:r,sentinel:s,isChangingMaster:o}=t,i=_A(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
     d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
@@ -1092,7 +1092,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-agent-f304fb4e
+  name: observed-agent-f671afb4
 data:
   agent.cjs.part2: |
     let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,ls.join)(e,"sentinel","sentinel.conf"),i=this.context.observed.sentinels.get(this.context.
@@ -1740,7 +1740,7 @@ data:
     let{settings:r,plan:s,tlsStore:o,userPasswords:i,passwords:a,transport:d,log:c}=e,{driver:l,lifecycle:u,executor:p,sentinelOrders:f}=n,{redis:m,volume:y}=u;this.
     driver=l,this.passwordRotation=new Ti(e,f);let S=A=>(b,R)=>l.requestRestart(A,b,R);this.renewal=o&&new ta(e,o,S("tls")),this.userPasswordRotation=new Ni(e,i),s.
     hasSentinel&&(this.staleEntries=new Vi(new qi(e,S("entries")))),s.hasServer&&(this.clockSkew=new Di(e,d.servers),this.memoryLimit=new Fi(e,r.memory,m),this.fragmentationGuard=
-    new $i(e),this.workload=new Ui(e,()=>this.shouldAcceptWrites)),this.settingsGuard=new Ki(e,{requestRestart:S("settings"),downAfter:()=>l.memory.downAfter.isConfirmed?
+    new ji(e),this.workload=new Ui(e,()=>this.shouldAcceptWrites)),this.settingsGuard=new Ki(e,{requestRestart:S("settings"),downAfter:()=>l.memory.downAfter.isConfirmed?
     l.memory.downAfter.ms:void 0,wasWritable:()=>{E(l.observed)?.role==="replica"&&(l.observed.divergedRun=l.observed.server.run)},followerRole:()=>{let{report:A}=l.
     memory.member,{role:b,pending:R}=l.memory.member.role;return A?.hasCaughtUp&&R===void 0&&b?.kind==="follower"?b:void 0},isFsyncLeftToRelay:()=>{let{role:A}=l.memory.
     member.role;return A?.kind==="leader"&&A.isWritable&&n.relayFsyncs()},reapply:A=>l.reapply(A),overridesAof:()=>y.isConverting||this.mayLackData,log:n.log});let w=[
@@ -2012,7 +2012,7 @@ data:
     try{return await n(async(...o)=>{let i=await s.send(o,Av);if(i.kind!=="reply")throw new Error(Ne(i));return i.reply})}finally{s.close()}}async function W0(t,e){
     let n=await Mv(t);await(0,eu.setTimeout)(3e3);let[r,s,o,i]=await Promise.all([Mv(t),t("SLOWLOG","GET",String($0)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),a=re(
     r,"server_time_usec",0)/1e6,d=([,,,,l,u])=>!Pv.test(u)&&!l.endsWith(`:${r.get("master_port")}`),c=Wt(String(i)).filter(({field:l})=>!/[SM]/.test(l("flags")));return{
-    before:Object.fromEntries(n),after:Object.fromEntries(r),slowLog:await B0(t,s.filter(d),a),latency:o.map(([l,u,p])=>({event:l,ageSeconds:a-u,ms:p})),hosts:await ji(
+    before:Object.fromEntries(n),after:Object.fromEntries(r),slowLog:await B0(t,s.filter(d),a),latency:o.map(([l,u,p])=>({event:l,ageSeconds:a-u,ms:p})),hosts:await $i(
     c,e),readers:Zl(c.map(Hp).filter(({bytes:l})=>l>0))}}async function Mv(t){let e=z(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
     startsWith("errorstat_")||U0.test(n)))}var U0=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
     async function B0(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,

@@ -696,8 +696,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-a19b5158
-      ConfigMap/production-agent-f304fb4e
+      ConfigMap/production-agent-318d496e
+      ConfigMap/production-agent-f671afb4
       ConfigMap/production-agent-37b011aa
       ConfigMap/production-config-2634f80a
       ConfigMap/production-gateway-681fe3b0
@@ -705,7 +705,7 @@ metadata:
       ConfigMap/production-verify-8e115a67
       ConfigMap/production-verify-61cb8411
       Job.batch/production-internal-auth-a1f29467
-      Job.batch/production-verify-725b16b0
+      Job.batch/production-verify-074aedec
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1173,9 +1173,9 @@ spec:
               - configMap:
                   name: production-config-2634f80a
               - configMap:
-                  name: production-agent-a19b5158
+                  name: production-agent-318d496e
               - configMap:
-                  name: production-agent-f304fb4e
+                  name: production-agent-f671afb4
               - configMap:
                   name: production-agent-37b011aa
               - configMap:
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-725b16b0
+  name: production-verify-074aedec
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1497,7 +1497,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-46c4a979
+        cdk8s-redis-sentinel/verifies: production-17a1c9d4
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -839,8 +839,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-a19b5158
-      ConfigMap/quickstart-agent-f304fb4e
+      ConfigMap/quickstart-agent-318d496e
+      ConfigMap/quickstart-agent-f671afb4
       ConfigMap/quickstart-agent-37b011aa
       ConfigMap/quickstart-auth-8e729965
       ConfigMap/quickstart-config-a4aa17c0
@@ -850,7 +850,7 @@ metadata:
       ConfigMap/quickstart-verify-61cb8411
       Job.batch/quickstart-auth-c94dccdb
       Job.batch/quickstart-internal-auth-9174ea2a
-      Job.batch/quickstart-verify-d5b04d0c
+      Job.batch/quickstart-verify-7b7b9595
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1321,9 +1321,9 @@ spec:
               - configMap:
                   name: quickstart-config-a4aa17c0
               - configMap:
-                  name: quickstart-agent-a19b5158
+                  name: quickstart-agent-318d496e
               - configMap:
-                  name: quickstart-agent-f304fb4e
+                  name: quickstart-agent-f671afb4
               - configMap:
                   name: quickstart-agent-37b011aa
               - configMap:
@@ -1634,7 +1634,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-d5b04d0c
+  name: quickstart-verify-7b7b9595
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1647,7 +1647,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-165570bf
+        cdk8s-redis-sentinel/verifies: quickstart-bd3524ae
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

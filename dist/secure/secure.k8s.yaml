@@ -717,8 +717,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-a19b5158
-      ConfigMap/secure-agent-f304fb4e
+      ConfigMap/secure-agent-318d496e
+      ConfigMap/secure-agent-f671afb4
       ConfigMap/secure-agent-37b011aa
       ConfigMap/secure-config-9f14666c
       ConfigMap/secure-gateway-681fe3b0
@@ -726,7 +726,7 @@ metadata:
       ConfigMap/secure-verify-8e115a67
       ConfigMap/secure-verify-61cb8411
       Job.batch/secure-internal-auth-7fb44e9c
-      Job.batch/secure-verify-ffa1da12
+      Job.batch/secure-verify-fc8a34d9
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1270,9 +1270,9 @@ spec:
               - configMap:
                   name: secure-config-9f14666c
               - configMap:
-                  name: secure-agent-a19b5158
+                  name: secure-agent-318d496e
               - configMap:
-                  name: secure-agent-f304fb4e
+                  name: secure-agent-f671afb4
               - configMap:
                   name: secure-agent-37b011aa
               - configMap:
@@ -1603,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-ffa1da12
+  name: secure-verify-fc8a34d9
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1616,7 +1616,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-7e620972
+        cdk8s-redis-sentinel/verifies: secure-4e5ba9bf
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

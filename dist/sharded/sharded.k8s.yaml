@@ -690,8 +690,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-a19b5158
-      ConfigMap/shard-a-agent-f304fb4e
+      ConfigMap/shard-a-agent-318d496e
+      ConfigMap/shard-a-agent-f671afb4
       ConfigMap/shard-a-agent-37b011aa
       ConfigMap/shard-a-config-e60f6b82
       ConfigMap/shard-a-internal-auth-8e729965
@@ -1085,9 +1085,9 @@ spec:
               - configMap:
                   name: shard-a-config-e60f6b82
               - configMap:
-                  name: shard-a-agent-a19b5158
+                  name: shard-a-agent-318d496e
               - configMap:
-                  name: shard-a-agent-f304fb4e
+                  name: shard-a-agent-f671afb4
               - configMap:
                   name: shard-a-agent-37b011aa
         - name: internal-auth
@@ -1998,8 +1998,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-a19b5158
-      ConfigMap/shard-b-agent-f304fb4e
+      ConfigMap/shard-b-agent-318d496e
+      ConfigMap/shard-b-agent-f671afb4
       ConfigMap/shard-b-agent-37b011aa
       ConfigMap/shard-b-config-e60f6b82
       ConfigMap/shard-b-internal-auth-8e729965
@@ -2393,9 +2393,9 @@ spec:
               - configMap:
                   name: shard-b-config-e60f6b82
               - configMap:
-                  name: shard-b-agent-a19b5158
+                  name: shard-b-agent-318d496e
               - configMap:
-                  name: shard-b-agent-f304fb4e
+                  name: shard-b-agent-f671afb4
               - configMap:
                   name: shard-b-agent-37b011aa
         - name: internal-auth
@@ -3306,8 +3306,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-a19b5158
-      ConfigMap/shard-c-agent-f304fb4e
+      ConfigMap/shard-c-agent-318d496e
+      ConfigMap/shard-c-agent-f671afb4
       ConfigMap/shard-c-agent-37b011aa
       ConfigMap/shard-c-config-e60f6b82
       ConfigMap/shard-c-internal-auth-8e729965
@@ -3701,9 +3701,9 @@ spec:
               - configMap:
                   name: shard-c-config-e60f6b82
               - configMap:
-                  name: shard-c-agent-a19b5158
+                  name: shard-c-agent-318d496e
               - configMap:
-                  name: shard-c-agent-f304fb4e
+                  name: shard-c-agent-f671afb4
               - configMap:
                   name: shard-c-agent-37b011aa
         - name: internal-auth

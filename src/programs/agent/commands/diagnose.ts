@@ -13,9 +13,9 @@ import { Connection } from '../../../redis/connection.js';
 import { type Info, keyCounts, numberIn, parseInfo, totalKeys } from '../../../redis/info.js';
 import { BACKUP_USER, INTERNAL_USERS, TEST_AUTH } from '../../../redis/internal-users.js';
 import { describe, type Reply } from '../../../redis/outcome.js';
-import { clientHosts } from '../clients/client-hosts.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { AGENT_LIMITS } from '../connections/link.js';
+import { clientHosts } from '../health/client-hosts.js';
 import { listedUsers } from '../secrets/accounts.js';
 import { localEndpoint } from './cli-login.js';
 

@@ -5,13 +5,13 @@ import { type Info, parseInfo } from '../../../redis/info.js';
 import { USER_PREFIX } from '../../../redis/internal-users.js';
 import { describe, type Failure, isList } from '../../../redis/outcome.js';
 import { WORKLOAD_SECTIONS, workloadIn } from '../../../redis/workload.js';
-import { clientHosts } from '../clients/client-hosts.js';
 import { Periodic } from '../common/periodic.js';
 import { Link } from '../connections/link.js';
 import { serverLink } from '../connections/server-connections.js';
 import type { TaskContext } from '../connections/task-context.js';
 import { readRuntimeChanges } from '../settings/runtime-changes.js';
 import { errorEvent, event } from '../state/events.js';
+import { clientHosts } from './client-hosts.js';
 import { RejectedCommands } from './rejected-commands.js';
 import { READING_INTERVAL_MS, WorkloadHistory } from './workload-history.js';
 
