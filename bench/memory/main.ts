@@ -39,7 +39,6 @@ type Options = Readonly<Record<keyof typeof OPTIONS, string>>;
 export async function main(args: readonly string[]): Promise<number> {
   const { values } = parseArgs({ args: [...args], options: OPTIONS });
   const objects = objectsOf(`
-profile: async
 engine: ${values.engine}
 memory: ${values.memory}
 resources: { redis: { cpu: 500m }, sentinel: { cpu: 100m }, agent: { cpu: 100m } }

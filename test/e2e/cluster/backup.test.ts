@@ -21,7 +21,7 @@ const EXAMPLE = {
   lost: '3f9a1c2e5d8b7046',
 };
 
-const AUTH = 'profile: async\nauth: { secret: { name: cache-auth } }\naccess: { master: true }';
+const AUTH = 'auth: { secret: { name: cache-auth } }\naccess: { master: true }';
 const EGRESS = 'egress: [{ to: [{ namespaceSelector: {} }], ports: [{ protocol: TCP, port: 9000 }] }]';
 const fileWith = (options: string) => `${AUTH}\nbackup: { schedule: "0 3 * * *", to: "s3:bucket/redis", ${options} }\n`;
 const PRODUCTION = fileWith(`continuous: true, ${EGRESS}`);

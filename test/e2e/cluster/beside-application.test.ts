@@ -4,7 +4,7 @@ import { ApiObject, App, Chart, Size } from 'cdk8s';
 import { expect, it } from 'vitest';
 import type { Evaluation } from '../../../src/cli/status/evaluation.js';
 import { IMAGES } from '../../../src/contract/versions/images.js';
-import { Auth, Persistence, Profile, RedisSentinel, type RedisSentinelProps } from '../../../src/index.js';
+import { Auth, Persistence, RedisSentinel, type RedisSentinelProps } from '../../../src/index.js';
 import { example } from '../../repository/docs/support/examples.js';
 import { workspace } from './examples/support.js';
 import { CPU_QUOTA } from './support/admission.js';
@@ -75,10 +75,7 @@ function synthesize(shell: Shell, props?: RedisSentinelProps): void {
   const deployment = new ApiObject(chart, 'Deployment', DEPLOYMENT);
   if (props) {
     const common = { name: 'shop', memory: Size.mebibytes(128), auth: Auth.generated(), defaultCpuLimit: '1' };
-    new RedisSentinel(chart, 'Redis', { ...common, profile: Profile.ASYNC, verification: true, ...props }).bind(
-      deployment,
-      { sidecar: true },
-    );
+    new RedisSentinel(chart, 'Redis', { ...common, verification: true, ...props }).bind(deployment, { sidecar: true });
   }
   app.synth();
 }

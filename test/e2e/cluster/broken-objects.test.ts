@@ -11,7 +11,6 @@ import { rcloneConfig, startStore } from './support/store.js';
 import { Pending, until } from './support/wait.js';
 
 const FILE = `
-profile: async
 memory: 256Mi
 auth: { secret: { name: cache-auth } }
 access: { master: true, read: true }

@@ -79,8 +79,7 @@ const finding = (cause: string, text: RegExp) => ({ cause, text: expect.stringMa
 describe('with TLS and users, the first finding of diagnose is', () => {
   const { cdkrs, start, findings } = stage(
     'secured',
-    `profile: async
-memory: 256Mi
+    `memory: 256Mi
 tls: { secret: { name: shop-tls } }
 auth:
   secret: { name: shop-auth }
@@ -133,7 +132,7 @@ describe('in a cache, the first finding of diagnose is', () => {
 
 describe('with few resources, the first finding of diagnose is', () => {
   const file =
-    'profile: async\nmemory: 256Mi\nauth: { secret: { name: shop-auth } }\nresources: { redis: { cpu: 50m, limits: { cpu: 50m } } }\n';
+    'memory: 256Mi\nauth: { secret: { name: shop-auth } }\nresources: { redis: { cpu: 50m, limits: { cpu: 50m } } }\n';
   const { onMaster, start, findings } = stage('limited', file, onSmallVolume);
 
   it('the CPU limit', async () => {

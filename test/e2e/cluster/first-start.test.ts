@@ -17,7 +17,7 @@ import type { KubeObject, Pod } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 import { Pending, until } from './support/wait.js';
 
-const WORKING = { profile: 'async', memory: '128Mi', auth: { generated: {} }, verification: true };
+const WORKING = { memory: '128Mi', auth: { generated: {} }, verification: true };
 const nodes = await new Kubectl('default').list<KubeObject & { spec: { taints?: unknown[] } }>('nodes');
 const hostname = nodes.find(({ spec }) => !spec.taints?.length)?.metadata.labels?.['kubernetes.io/hostname'];
 const ONE_NODE = { pod: { nodeSelector: { 'kubernetes.io/hostname': hostname } } };
@@ -110,12 +110,18 @@ it.each<[string, object, RegExp, string, object]>([
   ['too few nodes', ONE_NODE, /anti-affinity/, '`spread: preferred`', { spread: 'preferred' }],
   [
     'too few nodes for separate Sentinels',
-    { ...ONE_NODE, sentinels: { separate: { count: 3 } } },
+    { ...ONE_NODE, profile: 'async', sentinels: { separate: { count: 3 } } },
     /anti-affinity/,
     '`spread: preferred`',
     { spread: 'preferred' },
   ],
-  ['too little memory', { memory: '900Gi', persistence: 'none' }, /Insufficient memory/, '`memory`', WORKING],
+  [
+    'too little memory',
+    { profile: 'async', memory: '900Gi', persistence: 'none' },
+    /Insufficient memory/,
+    '`memory`',
+    WORKING,
+  ],
   [
     'too little CPU',
     { resources: { redis: { requests: { cpu: 500 } } } },

@@ -8,7 +8,7 @@ import type { KubeObject, Service } from './support/objects.js';
 import { statusOf } from './support/status.js';
 import { Pending, until } from './support/wait.js';
 
-const FILE = 'name: shop\nprofile: async\nmemory: 128Mi\nauth: { secret: { name: shop-auth } }\n';
+const FILE = 'name: shop\nmemory: 128Mi\nauth: { secret: { name: shop-auth } }\n';
 const { CLUSTER_NETWORK } = process.env;
 
 /** Waits until the output of `status` matches, and returns its exit code. */

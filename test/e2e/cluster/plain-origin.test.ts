@@ -12,8 +12,7 @@ import type { KubeObject } from './support/objects.js';
 import { sourceRedis } from './support/old-redis.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 
-const TOPOLOGY = `profile: async
-memory: 4Gi
+const TOPOLOGY = `memory: 4Gi
 auth: { secret: { name: redis } }
 access: { master: true }
 migrateFrom: { server: redis-old, password: { name: redis } }

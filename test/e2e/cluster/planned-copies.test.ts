@@ -13,7 +13,7 @@ import { RenderedTopology } from './support/rendered-topology.js';
 
 const UPDATES = Number(process.env.UPDATES ?? 1);
 const fileOf = (servers: number) =>
-  `profile: async\nmemory: 256Mi\nservers: ${servers}\nspread: preferred\nauth: { secret: { name: cache-auth } }`;
+  `memory: 256Mi\nservers: ${servers}\nspread: preferred\nauth: { secret: { name: cache-auth } }`;
 
 it('no planned operation keeps a copy or loses a write', { timeout: (25 + 3 * UPDATES) * 60_000 }, async () => {
   const { topology, shell } = await workspace('planned', fileOf(3));

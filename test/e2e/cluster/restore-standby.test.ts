@@ -6,7 +6,7 @@ import type { Deployment } from './support/deployment.js';
 import { Shell } from './support/documented.js';
 import { rcloneConfig, startStore } from './support/store.js';
 
-const TOPOLOGY = 'profile: async\nmemory: 256Mi\n';
+const TOPOLOGY = 'memory: 256Mi\n';
 const BACKUP = 'backup: { schedule: "0 3 * * *", to: "s3:bucket/west", continuous: true }\n';
 
 const standbyOf = ({ kubectl }: Deployment) =>
