@@ -92,8 +92,9 @@ export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>
  */
 export function onExit(cleanUp: () => void): () => void {
   const onSignal = (signal: NodeJS.Signals) => {
-    unregister();
+    // Without a handler, a second signal would kill the process during the cleanup.
     cleanUp();
+    unregister();
     if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
   };
   const unregister = () => {
