@@ -12,6 +12,7 @@ import type { LocalPod } from './pod.js';
 /** The addresses, ports and credentials for connecting to servers and Sentinels that run as local processes. */
 export interface RehearsalEndpoints {
   readonly masterName: string;
+  readonly isDurable: boolean;
   /** The ACL user for clients. It is the default user (undefined), or the administrator if that user is disabled. */
   readonly user?: string;
   readonly password?: string;
@@ -58,6 +59,7 @@ export function endpointsOf(
   const admin = () => (applied().isDefaultUserDisabled ? adminOf() : undefined);
   return {
     masterName: manifest.declared('MASTER_NAME', 'mymaster'),
+    isDurable: manifest.isDurable,
     ...portsOf(manifest),
     servers: manifest.servers.map(({ name }) => name),
     sentinels: manifest.sentinels.map(({ name }) => name),
@@ -87,7 +89,7 @@ export function endpointsOf(
 export function portsOf(manifest: RehearsedManifest) {
   const port = (name: string, byDefault: string) => Number(manifest.declared(name, byDefault));
   const redisPort = port('REDIS_PORT', '6379');
-  const isDurable = manifest.declared('HOLDS_REPLIES', 'no') === 'yes';
+  const { isDurable } = manifest;
   return {
     redisPort,
     serverPort: isDurable ? MEMBER_REDIS_PORT : redisPort,

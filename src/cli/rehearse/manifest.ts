@@ -68,6 +68,10 @@ export class RehearsedManifest {
     return variableOf(containers, name) ?? otherwise;
   }
 
+  get isDurable(): boolean {
+    return this.declared('HOLDS_REPLIES', 'no') === 'yes';
+  }
+
   get serverConfiguration(): string {
     return this.configurationFile(SERVER_CONFIGURATION);
   }

@@ -423,7 +423,7 @@ function hostsOf({ servers, separateSentinels }: RehearsedManifest): Map<string,
 
 function notesOn(manifest: RehearsedManifest, { version }: Binaries): string[] {
   const engine = manifest.declared('ENGINE', 'redis') as EngineName;
-  const isDurable = manifest.declared('HOLDS_REPLIES', 'no') === 'yes';
+  const { isDurable } = manifest;
   const oldest = (isDurable ? OLDEST_DURABLE_VERSION : OLDEST_VERSION)[engine];
   const unsupported = `the local ${engine}-server ${version} is not supported, so results may differ. Put ${oldest} or newer on the PATH`;
   const lacksWaitAof = isDurable && !isAtLeast(version, OLDEST_VERSION.redis);

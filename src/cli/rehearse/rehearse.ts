@@ -57,8 +57,7 @@ function withoutReceiving(objects: readonly KubeObject[]): KubeObject[] {
 /**
  * Runs the scenario of the `rehearse` command:
  * 1. Start all pods and wait until the topology is healthy.
- * 2. Kill the master under write load. Lost writes are reported but are not a failure, because replication is
- *   asynchronous.
+ * 2. Kill the master under write load. Lost writes are a failure only in `durable`.
  * 3. Delete the new master's pod under write load. This switchover must not lose any acknowledged write.
  *
  * After each step, the topology must become healthy and pass its verification.
@@ -140,7 +139,9 @@ class Scenario {
     this.emit('killed', `the server of ${master}, by SIGKILL`);
     const newMaster = await this.failover(master, writer, faultAt, 'the kill');
     await this.healthy();
-    await this.countLostWrites(writer);
+    const lost = await this.countLostWrites(writer);
+    if (lost > 0 && rehearsal.endpoints.isDurable)
+      throw new Error(`the crash lost ${lost} acknowledged writes, but the durable profile must lose none`);
     return newMaster;
   }
 

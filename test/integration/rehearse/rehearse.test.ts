@@ -2,6 +2,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type RehearsalEvent, rehearse } from '../../../src/cli/rehearse/rehearse.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
+import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { ask } from '../../../src/redis/connection.js';
 import { RECEIVING } from '../../support/feeder-client.js';
@@ -36,6 +37,27 @@ test('exits with 1 if the verification fails, prints the failure, and keeps the 
   const folder = /are in (\S+)$/.exec(text)?.[1] ?? '';
   expect(existsSync(folder)).toBe(true);
   rmSync(folder, { recursive: true });
+});
+
+test.for([
+  ['DURABLE', 1],
+  ['ASYNC', 0],
+] as const)('with %s, exits with %i if writes are missing after the crash', async ([name, code]) => {
+  const lines: string[] = [];
+  let hasFlushed = false;
+  const event = ({ what }: RehearsalEvent) => {
+    if (what !== 'writing again' || hasFlushed) return;
+    hasFlushed = true;
+    const hosts = /^ {2}addresses (.*)$/m.exec(lines.join('\n'))?.[1]?.split(' ') ?? [];
+    for (const host of hosts) void ask({ host, port: 6379 }, ['FLUSHALL'], 5000);
+  };
+  const objects = objectsOf({ profile: Profile[name], auth: Auth.none(), allowInsecureAuth: true });
+  expect(await rehearse(objects, { print: (line) => lines.push(line), event }), lines.join('\n')).toBe(code);
+  const text = lines.join('\n');
+  expect(text).toMatch(/ acknowledged, [1-9]\d* lost/);
+  expect(/FAILED: the crash lost \d+ acknowledged writes/.test(text)).toBe(code === 1);
+  const folder = /are in (\S+)$/.exec(text)?.[1];
+  if (folder) rmSync(folder, { recursive: true });
 });
 
 test.each(['ASYNC', 'DURABLE'] as const)(
