@@ -46,7 +46,7 @@ export function podTemplateOf(topology: TopologyManifest, component: Component):
 
 function replaced(component: Component, sides: DiffSides): string | RuleFinding {
   const [before, after] = [sides.before.workload(component), sides.after.workload(component)] as [Workload, Workload];
-  const why = `Changes in the ${component === 'sentinel' ? 'Sentinel' : component} pods: ${listed(causes(before, after, sides))}`;
+  const why = `Changes in the ${component === 'sentinel' ? 'Sentinel' : component} pods: ${listed(causes(before, after, component === 'proxy' ? [] : changedFiles(sides)))}`;
   const risk = component === 'server' && updateRisk(sides.before.objects);
   if (risk) {
     const advice = `First repair the topology, until \`cdkrs status\` reports that it is healthy. See ${DEGRADED_UPDATE_GUIDE}`;
@@ -92,7 +92,7 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
 }
 
 /** Lists the changes that cause a workload's pods to be replaced. */
-function causes(before: Workload, after: Workload, sides: DiffSides): string[] {
+function causes(before: Workload, after: Workload, files: readonly string[]): string[] {
   const found = new Set<string>();
   const containers = ({ spec }: Workload) => new Map(containersOf(spec.template.spec).map((one) => [one.name, one]));
   const [old, now] = [containers(before), containers(after)];
@@ -102,6 +102,13 @@ function causes(before: Workload, after: Workload, sides: DiffSides): string[] {
     else for (const cause of causesIn(other, container)) found.add(`${cause} of ${name}`);
   }
   for (const name of old.keys()) if (!now.has(name)) found.add(`the removal of the container ${name}`);
+  const all = [...found, ...files];
+  return all.length > 0 ? all : ['other fields of the pod template'];
+}
+
+/** Lists the changed files of the server and Sentinel pods. */
+function changedFiles(sides: DiffSides): string[] {
+  const found = new Set<string>();
   for (const file of ['redis.conf', 'sentinel.conf', 'users.acl', 'sentinel-users.acl', 'launch.sh', 'switchover.sh']) {
     const [from, to] = [sides.before.configuration(file), sides.after.configuration(file)];
     if (textOf(from) !== textOf(to))
@@ -110,7 +117,7 @@ function causes(before: Workload, after: Workload, sides: DiffSides): string[] {
   if (textOf(sides.before.configuration('agent.cjs')) !== textOf(sides.after.configuration('agent.cjs'))) {
     found.add("the agent's program");
   }
-  return found.size > 0 ? [...found] : ['other fields of the pod template'];
+  return [...found];
 }
 
 function causesIn(before: Container, after: Container): string[] {

@@ -177,3 +177,11 @@ test("a pod template is unchanged by the API server's defaults", () => {
     expect(JSON.parse(templateText(given as never))).toEqual(JSON.parse(templateText(written as never)));
   }
 });
+
+test("the proxies' changes do not include the servers' configuration", () => {
+  const after = 'access: { master: true }\nredisConfig: { hz: 20 }\nlabels: { team: shop }';
+  const messages = changed('access: { master: true }', after).findings.map(({ message }) => message);
+  const changesIn = (pods: string) => messages.find((message) => message.includes(`Changes in the ${pods} pods`));
+  expect(changesIn('server')).toContain('redis.conf (hz)');
+  expect(changesIn('proxy')).toMatch(/pods: other fields of the pod template$/);
+});
