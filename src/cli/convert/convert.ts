@@ -87,7 +87,7 @@ export function convert(text: string, name: string, from?: string): Conversion {
   const conversion = {
     from: source.format.title,
     topology: draft.topology(),
-    differences: [...source.format.differences(draft, settings), ...network(draft, settings, name)],
+    differences: [...source.format.differences(draft, settings), DATA_COMMANDS_ONLY, ...network(draft, settings, name)],
     taken: Object.fromEntries([...draft.taken].map(([key, place]) => [inFile(source, key), place])),
     notTaken: grouped(draft.notTaken, leaves, source),
     secret: hasPassword && !isNamed ? secretCommands(source, old, name, settings) : [],
@@ -98,6 +98,8 @@ export function convert(text: string, name: string, from?: string): Conversion {
   };
   return { ...conversion, text: fileText(conversion, draft.comments) };
 }
+
+const DATA_COMMANDS_ONLY = 'the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can';
 
 function clientLabel(name: string): string {
   return Object.entries(clientLabels(name))

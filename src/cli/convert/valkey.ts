@@ -59,7 +59,7 @@ function defaultUser(draft: TopologyDraft, user: Readonly<Record<string, unknown
   if (permissions && permissions !== '&* +@all ~*') {
     draft.refuse(
       `${key}.permissions`,
-      "a topology's default user has all permissions; restrict applications with 'auth.users'",
+      "a topology's default user always has all data commands, and no others; give applications their own permissions in 'auth.users'",
     );
   }
 }

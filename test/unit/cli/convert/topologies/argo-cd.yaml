@@ -3,6 +3,7 @@
 # - the memory limit of a server is 1Gi (`memory`); the chart set no limit
 # - failover starts when the master has not replied for 3s; the chart waited 10s
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
+# - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 masterName: argocd
 # As in the old installation, a failover can lose acknowledged writes. `durable` loses none, but does not fit

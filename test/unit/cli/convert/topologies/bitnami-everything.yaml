@@ -1,6 +1,7 @@
 # Converted from the values of Bitnami's Redis chart.
 # Defaults that differ:
 # - each server needs its own node; set `spread: preferred` for soft anti-affinity, as in the chart
+# - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 namespace: caches
 clusterDomain: example.local

@@ -1,6 +1,7 @@
 # Converted from the values of the redis-ha chart.
 # Defaults that differ:
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
+# - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 # - the NetworkPolicy blocks Prometheus until you list its namespace: `network: { metrics: { namespaces:
 #   [monitoring] } }`

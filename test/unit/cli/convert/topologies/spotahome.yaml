@@ -1,5 +1,6 @@
 # Converted from an object of Spotahome's operator.
 # Defaults that differ:
+# - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 namespace: caches
 labels: { team: shop }

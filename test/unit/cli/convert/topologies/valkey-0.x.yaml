@@ -2,6 +2,7 @@
 # Defaults that differ:
 # - the memory limit of a server is 1Gi (`memory`); the chart set no limit
 # - each server needs a node of its own; `spread: preferred` lets servers share a node
+# - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 servers: 5
 engine: { valkey: 8.1.13 }

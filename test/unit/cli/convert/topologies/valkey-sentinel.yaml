@@ -2,6 +2,7 @@
 # Defaults that differ:
 # - the Sentinels run in the servers' pods; the chart gave them separate pods
 # - each server needs a node of its own; `spread: preferred` lets servers share a node
+# - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 servers: 5
 engine: valkey
