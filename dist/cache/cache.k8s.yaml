@@ -838,11 +838,11 @@ metadata:
       ConfigMap/cache-auth-8e729965
       ConfigMap/cache-config-696421ad
       ConfigMap/cache-internal-auth-8e729965
-      ConfigMap/cache-verify-8e115a67
-      ConfigMap/cache-verify-61cb8411
+      ConfigMap/cache-verify-d1eb4430
+      ConfigMap/cache-verify-4d52269c
       Job.batch/cache-auth-807421c8
       Job.batch/cache-internal-auth-9284dfe5
-      Job.batch/cache-verify-912927f9
+      Job.batch/cache-verify-25109bd4
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -1535,7 +1535,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-912927f9
+  name: cache-verify-25109bd4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1631,9 +1631,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-8e115a67
+                  name: cache-verify-d1eb4430
               - configMap:
-                  name: cache-verify-61cb8411
+                  name: cache-verify-4d52269c
         - name: password
           secret:
             defaultMode: 288

@@ -872,11 +872,11 @@ metadata:
       ConfigMap/company-config-2634f80a
       ConfigMap/company-gateway-681fe3b0
       ConfigMap/company-internal-auth-8e729965
-      ConfigMap/company-verify-8e115a67
-      ConfigMap/company-verify-61cb8411
+      ConfigMap/company-verify-d1eb4430
+      ConfigMap/company-verify-4d52269c
       Job.batch/company-auth-1d4f010f
       Job.batch/company-internal-auth-59f08cd8
-      Job.batch/company-verify-f77eb521
+      Job.batch/company-verify-e500ae0f
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1692,7 +1692,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-f77eb521
+  name: company-verify-e500ae0f
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1795,9 +1795,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-8e115a67
+                  name: company-verify-d1eb4430
               - configMap:
-                  name: company-verify-61cb8411
+                  name: company-verify-4d52269c
         - name: password
           secret:
             defaultMode: 288

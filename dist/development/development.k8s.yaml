@@ -721,10 +721,10 @@ metadata:
       ConfigMap/development-config-a4aa17c0
       ConfigMap/development-gateway-681fe3b0
       ConfigMap/development-internal-auth-8e729965
-      ConfigMap/development-verify-8e115a67
-      ConfigMap/development-verify-61cb8411
+      ConfigMap/development-verify-d1eb4430
+      ConfigMap/development-verify-4d52269c
       Job.batch/development-internal-auth-ccaaf48b
-      Job.batch/development-verify-5b9d1d39
+      Job.batch/development-verify-57f757c1
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1504,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-5b9d1d39
+  name: development-verify-57f757c1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1602,9 +1602,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-8e115a67
+                  name: development-verify-d1eb4430
               - configMap:
-                  name: development-verify-61cb8411
+                  name: development-verify-4d52269c
         - name: password
           secret:
             defaultMode: 288

@@ -2915,10 +2915,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-8e115a67
+  name: development-verify-d1eb4430
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program 2a3b5486, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 6753dc1c, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -4019,7 +4019,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-61cb8411
+  name: development-verify-4d52269c
 data:
   verify.cjs.part2: |
     ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Nn(t,e);this.settleReady(e),this.settleClosed(e)}}};async function Ln(r,e,t=1e3,n){
@@ -4164,34 +4164,35 @@ data:
     join("; "),`${e.length} different Sentinels, each of which sees the other ${e.length-1} as up and has no stale entries`,`${nr} restart the pods of these Sentine\
     ls one at a time, because a stale entry raises the majority that a failover needs`);return`each Sentinel sees the ${e.length-1} others as up, and has no stale e\
     ntries`}async function Ia({survey:r,settings:e}){let t=Kn(await r()),n=t.filter(({view:i})=>i.quorum!==e.quorum);if(n.length>0)throw new b(n.map(({address:i,view:o})=>`\
-    quorum ${o.quorum} on ${i}`).join(", "),`quorum ${e.quorum} on each Sentinel`,`${nr} run SENTINEL SET ${e.masterName} quorum ${e.quorum} on these Sentinels, and\
-     find the client that changed the quorum`);let s=t.filter(({view:i})=>!i.ckquorumReply.startsWith("OK"));if(s.length>0)throw new b(s.map(({address:i,view:o})=>`\
-    SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel","bring the unreachable Sentinels back, because no failover is \
-    possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and CKQUORUM is OK`}function Kn(r){let e=r.sentinels.flatMap(({address:t,
-    view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new S("no Sentinel replies any more");return e}async function Na({survey:r,settings:e}){let t=await r(),
-    n=ip(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, but its ROLE is ${n.view.role}`],...n.view.online.length===
-    s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...op(t,n.address),...t.sentinels.flatMap(({address:o,view:a})=>a?ap(o,a.replicas,s):[])];if(i.
-    length>0)throw new b(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`${nr} run cdk8s-redis-sentinel status ${e.topology}; \
-    to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked replicas`}function ip(r){let[e]=P(r),t=r.servers.
-    find(n=>n.address===e);if(t?.view===void 0)throw new S(`master ${e??"unknown"}: ${t?.failure??"no Sentinel reports a master"}`);return t}function op(r,e){return r.
-    servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="replica"?[`${t} is a second ${n.role}`]:n.follows!==
-    e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}'`])}function ap(r,e,t){let n=e.filter(s=>me(s)!=="").
-    map(s=>`Sentinel ${r} sees ${k(s)} ${me(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} replicas`,...n]}var zn="replicated by the verification";async function La(r){
-    let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;await e.ask("SET",s,zn);let o=Date.now(),a=await e.ask("WAIT",String(i),String(Ae)),l=Date.
-    now()-o;if(Number(a)!==i)throw new b(`WAIT confirmed a write on only ${a} of the replicas within ${Ae} ms`,`${i}`,"find the lagging replica with INFO replicatio\
-    n on the master, and check its disk and network");let c={expected:"the value that was just written, on each replica",fix:"check whether that replica has another\
-     master or accepts writes"};return await xe(await $a(r),n,c,async d=>{let u=await d.ask("GET",s);return u===zn?void 0:`${d.address} has ${JSON.stringify(u)}`}),
-    `a write reached all ${i} replicas in ${l} ms`}async function Da(r){let e=r.keys.name("read-only"),t=await $a(r),n={expected:"the error 'READONLY' from each rep\
-    lica",fix:"run CONFIG SET replica-read-only yes on that replica, and find the client that changed it"};return await xe(t,r.settings,n,async s=>{let i=await s.errorOf(
-    "SET",e,zn);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address} replied '${i}'`:(await s.ask("DEL",e),`${s.address} accepted a write`)}),`all ${t.length}\
-     replicas refuse writes`}async function $a({survey:r}){let e=await r(),t=P(e);return te(e).filter(n=>!t.includes(k(n)))}async function Ba({survey:r,settings:e}){
-    let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-replicas-max-lag",e.maxLagSeconds]);let n=t.map(([o,a])=>`${o} ${a}`).join(", "),s=t.
-    map(([o,a])=>`CONFIG SET ${o} ${a}`).join(", "),i={expected:`${n} on each server`,fix:`${nr} run ${s} on these servers, and find the client that changed the con\
-    figuration`};return await xe(te(await r()),e,i,async o=>{let a=/^min_slaves_good_slaves:/m.test(String(await o.ask("INFO","replication")));if(a!==e.minReplicas>
-    0)return`that writes require ${a?"replicas":"no replica"} on ${o.address}`;let l=B(o.address)?.host;if(l===void 0||e.agentPort===void 0)return;let c=await lp({host:l,
-    port:e.agentPort});if(!t.every(([d,u])=>c[d]===u))return`${t.map(([d])=>`${d} ${c[d]}`).join(", ")} on ${o.address}`}),`${n} on each server`}async function lp(r){
-    let{known:e,settingChanges:t=[]}=await rr(r);if(!e)throw new S(`the agent of ${r.host} is starting`);let n=t.filter(({isRestored:s})=>!s);return{"min-replicas-t\
-    o-write":e.plan.minReplicas,"min-replicas-max-lag":e.plan.maxLag/1e3,...Object.fromEntries(n.map(({setting:s,found:i})=>[s,Number(i)]))}}var ar=require("node:crypto"),ul=require("node:stream/consumers"),dt=require("node:timers/promises");var Qn=require("node:crypto");function cp(r,e){return(0,Qn.createHmac)("sha256",e).update(r).digest("hex")}function qa(r,e,t){return cp(`switchover ${r} ${e}`,t)}function Ua(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var ja="/incarnation",Ha="x-signature";function dp(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&Ua(
+    quorum ${o.quorum} on ${i}`).join(", "),`quorum ${e.quorum} on each Sentinel`,`${nr} run SENTINEL SET ${e.masterName} quorum ${e.quorum} on these Sentinels with\
+     'cdkrs cli --sentinel', and find the client that changed the quorum`);let s=t.filter(({view:i})=>!i.ckquorumReply.startsWith("OK"));if(s.length>0)throw new b(s.
+    map(({address:i,view:o})=>`SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel","bring the unreachable Sentinels ba\
+    ck, because no failover is possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and CKQUORUM is OK`}function Kn(r){let e=r.
+    sentinels.flatMap(({address:t,view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new S("no Sentinel replies any more");return e}async function Na({survey:r,
+    settings:e}){let t=await r(),n=ip(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, but its ROLE is ${n.view.role}`],
+    ...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...op(t,n.address),...t.sentinels.flatMap(({address:o,view:a})=>a?ap(
+    o,a.replicas,s):[])];if(i.length>0)throw new b(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`${nr} run cdk8s-redis-senti\
+    nel status ${e.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked replicas`}function ip(r){
+    let[e]=P(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new S(`master ${e??"unknown"}: ${t?.failure??"no Sentinel reports a master"}`);return t}
+    function op(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="replica"?[`${t} is a seco\
+    nd ${n.role}`]:n.follows!==e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}'`])}function ap(r,e,t){let n=e.
+    filter(s=>me(s)!=="").map(s=>`Sentinel ${r} sees ${k(s)} ${me(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} replicas`,...n]}var zn="replicated b\
+    y the verification";async function La(r){let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;await e.ask("SET",s,zn);let o=Date.now(),a=await e.
+    ask("WAIT",String(i),String(Ae)),l=Date.now()-o;if(Number(a)!==i)throw new b(`WAIT confirmed a write on only ${a} of the replicas within ${Ae} ms`,`${i}`,"find \
+    the lagging replica with INFO replication on the master, and check its disk and network");let c={expected:"the value that was just written, on each replica",fix:"\
+    check whether that replica has another master or accepts writes"};return await xe(await $a(r),n,c,async d=>{let u=await d.ask("GET",s);return u===zn?void 0:`${d.
+    address} has ${JSON.stringify(u)}`}),`a write reached all ${i} replicas in ${l} ms`}async function Da(r){let e=r.keys.name("read-only"),t=await $a(r),n={expected:"\
+    the error 'READONLY' from each replica",fix:"run CONFIG SET replica-read-only yes on that replica with 'cdkrs cli', and find the client that changed it"};return await xe(
+    t,r.settings,n,async s=>{let i=await s.errorOf("SET",e,zn);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address} replied '${i}'`:(await s.ask("DEL",e),`${s.
+    address} accepted a write`)}),`all ${t.length} replicas refuse writes`}async function $a({survey:r}){let e=await r(),t=P(e);return te(e).filter(n=>!t.includes(k(
+    n)))}async function Ba({survey:r,settings:e}){let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-replicas-max-lag",e.maxLagSeconds]);
+    let n=t.map(([o,a])=>`${o} ${a}`).join(", "),s=t.map(([o,a])=>`CONFIG SET ${o} ${a}`).join(", "),i={expected:`${n} on each server`,fix:`${nr} run ${s} on these \
+    servers with 'cdkrs cli', and find the client that changed the configuration`};return await xe(te(await r()),e,i,async o=>{let a=/^min_slaves_good_slaves:/m.test(
+    String(await o.ask("INFO","replication")));if(a!==e.minReplicas>0)return`that writes require ${a?"replicas":"no replica"} on ${o.address}`;let l=B(o.address)?.host;
+    if(l===void 0||e.agentPort===void 0)return;let c=await lp({host:l,port:e.agentPort});if(!t.every(([d,u])=>c[d]===u))return`${t.map(([d])=>`${d} ${c[d]}`).join("\
+    , ")} on ${o.address}`}),`${n} on each server`}async function lp(r){let{known:e,settingChanges:t=[]}=await rr(r);if(!e)throw new S(`the agent of ${r.host} is st\
+    arting`);let n=t.filter(({isRestored:s})=>!s);return{"min-replicas-to-write":e.plan.minReplicas,"min-replicas-max-lag":e.plan.maxLag/1e3,...Object.fromEntries(n.
+    map(({setting:s,found:i})=>[s,Number(i)]))}}var ar=require("node:crypto"),ul=require("node:stream/consumers"),dt=require("node:timers/promises");var Qn=require("node:crypto");function cp(r,e){return(0,Qn.createHmac)("sha256",e).update(r).digest("hex")}function qa(r,e,t){return cp(`switchover ${r} ${e}`,t)}function Ua(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var ja="/incarnation",Ha="x-signature";function dp(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&Ua(
     n,s)<=0}function Fa(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!dp(r)}function Wa(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
     find((t,n)=>t?.head===n&&e(n))?.head}function Ga(r,e){let t=[...r].sort((l,c)=>l-c),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
     ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var up=2e3;function Va(r,e,t,n){let{acks:s}=e,i=Ka(s,t),o=Ga(s.map(({at:u})=>u),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:c=null,healthyAt:d}=r;return{

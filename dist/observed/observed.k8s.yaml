@@ -748,10 +748,10 @@ metadata:
       ConfigMap/observed-gateway-681fe3b0
       ConfigMap/observed-internal-auth-8e729965
       ConfigMap/observed-proxy-62dee08c
-      ConfigMap/observed-verify-8e115a67
-      ConfigMap/observed-verify-61cb8411
+      ConfigMap/observed-verify-d1eb4430
+      ConfigMap/observed-verify-4d52269c
       Job.batch/observed-internal-auth-be6204d0
-      Job.batch/observed-verify-9f101c4e
+      Job.batch/observed-verify-2d23808b
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -2253,9 +2253,9 @@ spec:
               ```
 
               - `reason=server-exited`: the master crashed. Check the pod for `OOMKilled`.
-              - `server-killed`: the master hung.
               - `reason=no-progress`: the master was running, but its replicas received too little. Check its network.
-              - `reason=master-down` or `promotion-announced`: the master's pod or node was lost or isolated.
+              - `reason=master-down` or `promotion-announced`: the master hung, or its pod or node was lost or isolated.
+              - `server-killed`: a server hung for a minute, or a script did not end.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has failed over
           expr: sum by (namespace, topology) (increase(redis_sentinel_agent_failovers_total{topology="observed"}[15m])) > 0
           labels:
@@ -5238,7 +5238,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-9f101c4e
+  name: observed-verify-2d23808b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5340,9 +5340,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-8e115a67
+                  name: observed-verify-d1eb4430
               - configMap:
-                  name: observed-verify-61cb8411
+                  name: observed-verify-4d52269c
         - name: password
           secret:
             defaultMode: 288

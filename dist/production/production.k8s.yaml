@@ -702,10 +702,10 @@ metadata:
       ConfigMap/production-config-2634f80a
       ConfigMap/production-gateway-681fe3b0
       ConfigMap/production-internal-auth-8e729965
-      ConfigMap/production-verify-8e115a67
-      ConfigMap/production-verify-61cb8411
+      ConfigMap/production-verify-d1eb4430
+      ConfigMap/production-verify-4d52269c
       Job.batch/production-internal-auth-a1f29467
-      Job.batch/production-verify-074aedec
+      Job.batch/production-verify-0974b56a
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-074aedec
+  name: production-verify-0974b56a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1582,9 +1582,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-8e115a67
+                  name: production-verify-d1eb4430
               - configMap:
-                  name: production-verify-61cb8411
+                  name: production-verify-4d52269c
         - name: password
           secret:
             defaultMode: 288

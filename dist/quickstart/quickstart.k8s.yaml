@@ -846,11 +846,11 @@ metadata:
       ConfigMap/quickstart-config-a4aa17c0
       ConfigMap/quickstart-gateway-681fe3b0
       ConfigMap/quickstart-internal-auth-8e729965
-      ConfigMap/quickstart-verify-8e115a67
-      ConfigMap/quickstart-verify-61cb8411
+      ConfigMap/quickstart-verify-d1eb4430
+      ConfigMap/quickstart-verify-4d52269c
       Job.batch/quickstart-auth-c94dccdb
       Job.batch/quickstart-internal-auth-9174ea2a
-      Job.batch/quickstart-verify-7b7b9595
+      Job.batch/quickstart-verify-b7a970e8
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1634,7 +1634,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-7b7b9595
+  name: quickstart-verify-b7a970e8
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1732,9 +1732,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-8e115a67
+                  name: quickstart-verify-d1eb4430
               - configMap:
-                  name: quickstart-verify-61cb8411
+                  name: quickstart-verify-4d52269c
         - name: password
           secret:
             defaultMode: 288

@@ -723,10 +723,10 @@ metadata:
       ConfigMap/secure-config-9f14666c
       ConfigMap/secure-gateway-681fe3b0
       ConfigMap/secure-internal-auth-8e729965
-      ConfigMap/secure-verify-8e115a67
-      ConfigMap/secure-verify-61cb8411
+      ConfigMap/secure-verify-d1eb4430
+      ConfigMap/secure-verify-4d52269c
       Job.batch/secure-internal-auth-7fb44e9c
-      Job.batch/secure-verify-fc8a34d9
+      Job.batch/secure-verify-60e8a4ef
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1603,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-fc8a34d9
+  name: secure-verify-60e8a4ef
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1710,9 +1710,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-8e115a67
+                  name: secure-verify-d1eb4430
               - configMap:
-                  name: secure-verify-61cb8411
+                  name: secure-verify-4d52269c
         - name: password
           secret:
             defaultMode: 288

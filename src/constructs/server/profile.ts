@@ -64,7 +64,8 @@ export class Profile {
   /**
    * The default. The application needs no `WAIT`. No acknowledged write is lost in any combination of crashes,
    * pauses, partitions and power cuts, nor if one volume is lost as well. A proxy in each pod delays every reply until a
-   * majority of the servers has the data on disk. Each command, including a read, therefore waits for a replica.
+   * majority of the servers has the data on disk. A write therefore waits for a replica's disk, and a read for
+   * another pod, unless `maxReadStaleness` is set.
    */
   static readonly DURABLE = new Profile({
     name: 'durable',

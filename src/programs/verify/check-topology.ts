@@ -76,7 +76,7 @@ export async function quorum({ survey, settings }: CheckContext): Promise<string
     throw new Unhealthy(
       different.map(({ address, view }) => `quorum ${view.quorum} on ${address}`).join(', '),
       `quorum ${settings.quorum} on each Sentinel`,
-      `${UNLESS_UPDATING} run SENTINEL SET ${settings.masterName} quorum ${settings.quorum} on these Sentinels, and find the client that changed the quorum`,
+      `${UNLESS_UPDATING} run SENTINEL SET ${settings.masterName} quorum ${settings.quorum} on these Sentinels with 'cdkrs cli --sentinel', and find the client that changed the quorum`,
     );
   }
   const unreachable = answered.filter(({ view }) => !view.ckquorumReply.startsWith('OK'));
@@ -193,7 +193,7 @@ export async function readOnlyReplicas(context: CheckContext): Promise<string> {
   const addresses = await replicas(context);
   const remedy = {
     expected: "the error 'READONLY' from each replica",
-    fix: 'run CONFIG SET replica-read-only yes on that replica, and find the client that changed it',
+    fix: "run CONFIG SET replica-read-only yes on that replica with 'cdkrs cli', and find the client that changed it",
   };
   await checkEachConnection(addresses, context.settings, remedy, async (replica) => {
     const error = await replica.errorOf('SET', key, REPLICATED_VALUE);
@@ -222,7 +222,7 @@ export async function writeSafety({ survey, settings }: CheckContext): Promise<s
 
   const remedy = {
     expected: `${text} on each server`,
-    fix: `${UNLESS_UPDATING} run ${commands} on these servers, and find the client that changed the configuration`,
+    fix: `${UNLESS_UPDATING} run ${commands} on these servers with 'cdkrs cli', and find the client that changed the configuration`,
   };
   await checkEachConnection(knownServers(await survey()), settings, remedy, async (server) => {
     // A server reports this field only while both settings are above 0.
