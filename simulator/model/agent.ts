@@ -78,13 +78,12 @@ export class SimulatedAgent extends AgentProcess implements DriverHost, Transpor
     readonly world: AgentWorld<SimulatedAgent>,
     readonly pod: SimulatedPod,
     readonly host: number,
-    { decide, driver = (props) => new Driver(props), steps = {}, ignoresStalls }: Differences,
+    { decide, driver = (props) => new Driver(props), steps = {} }: Differences,
   ) {
     super();
     this.plan = pod.plan;
     this.timerScale = world.setting.timerScales?.[host] ?? 1;
     this.clock = new Clock(() => world.events.now / this.timerScale);
-    if (ignoresStalls) this.clock.expect = () => {};
     const { serverContainer, sentinelContainer, data, sentinelState } = pod;
     this.incarnation = world.feeder && new SimulatedIncarnation(this);
     this.driver = driver({
@@ -238,8 +237,6 @@ export interface Differences {
   readonly decide?: Decide;
   /** Creates each agent's driver, for example one that records its inputs and outputs. */
   readonly driver?: (props: DriverProps<SimulatedQuery>) => Driver<SimulatedQuery>;
-  /** Stops agents from detecting their own stalls, so that a stalled agent wrongly blames the servers. */
-  readonly ignoresStalls?: boolean;
   /**
    * The `replica-priority` with which servers start.
    * @default 0

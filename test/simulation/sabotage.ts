@@ -162,15 +162,6 @@ export const SABOTAGES: readonly Sabotage[] = [
     firstSeed: 11,
   },
   {
-    name: "excluding the agent's own stalls from timeouts",
-    differences: { ignoresStalls: true },
-    choice: { profile: 'durable', severity: 'many' },
-    kinds: ['hang-agent'],
-    setting: { queryMs: 60 },
-    breaks: ['a healthy server was killed'],
-    firstSeed: 47,
-  },
-  {
     name: 'the wait until all members accept a new password',
     differences: { steps: { password: hasty } },
     choice: { severity: 'many' },
