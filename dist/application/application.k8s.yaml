@@ -696,11 +696,11 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-318d496e
+      ConfigMap/application-agent-27dcfab3
       ConfigMap/application-agent-f671afb4
       ConfigMap/application-agent-37b011aa
       ConfigMap/application-config-2634f80a
-      ConfigMap/application-gateway-681fe3b0
+      ConfigMap/application-gateway-6973dac8
       ConfigMap/application-internal-auth-8e729965
       Job.batch/application-internal-auth-58d575cb
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -1169,13 +1169,13 @@ spec:
               - configMap:
                   name: application-config-2634f80a
               - configMap:
-                  name: application-agent-318d496e
+                  name: application-agent-27dcfab3
               - configMap:
                   name: application-agent-f671afb4
               - configMap:
                   name: application-agent-37b011aa
               - configMap:
-                  name: application-gateway-681fe3b0
+                  name: application-gateway-6973dac8
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -832,17 +832,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-318d496e
+      ConfigMap/cache-agent-27dcfab3
       ConfigMap/cache-agent-f671afb4
       ConfigMap/cache-agent-37b011aa
       ConfigMap/cache-auth-8e729965
       ConfigMap/cache-config-696421ad
       ConfigMap/cache-internal-auth-8e729965
-      ConfigMap/cache-verify-d1eb4430
-      ConfigMap/cache-verify-4d52269c
+      ConfigMap/cache-verify-b4ece3f1
+      ConfigMap/cache-verify-16951dbe
       Job.batch/cache-auth-807421c8
       Job.batch/cache-internal-auth-9284dfe5
-      Job.batch/cache-verify-25109bd4
+      Job.batch/cache-verify-318a01a1
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -1236,7 +1236,7 @@ spec:
               - configMap:
                   name: cache-config-696421ad
               - configMap:
-                  name: cache-agent-318d496e
+                  name: cache-agent-27dcfab3
               - configMap:
                   name: cache-agent-f671afb4
               - configMap:
@@ -1535,7 +1535,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-25109bd4
+  name: cache-verify-318a01a1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1548,7 +1548,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-8d77e4e8
+        cdk8s-redis-sentinel/verifies: cache-b2c65819
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
@@ -1631,9 +1631,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-d1eb4430
+                  name: cache-verify-b4ece3f1
               - configMap:
-                  name: cache-verify-4d52269c
+                  name: cache-verify-16951dbe
         - name: password
           secret:
             defaultMode: 288

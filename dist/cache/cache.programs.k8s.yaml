@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-agent-318d496e
+  name: cache-agent-27dcfab3
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 037de40d, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 686ddbb1, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -289,11 +289,11 @@ data:
     "SCHEDULE"),e||=s,await(0,Up.setTimeout)(Wp)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.
     me)?.replyTo(e)}};function Wt(t){return t.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Bd(n("\
-    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var tR="relay";function Bd(t){return t.startsWith("/")?tR:t.replace(/:\d+$|[[\]]/g,"")}
-    function Hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Vp({host:t,field:e}){
-    let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var nR=5;function Hd(t){let e=new Map;for(let n of t){let{
-    host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-n.
-    connections).slice(0,nR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
+    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var tR="an address behind the relay";function Bd(t){return t.startsWith("/")?tR:t.replace(
+    /:\d+$|[[\]]/g,"")}function Hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Vp({
+    host:t,field:e}){let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var nR=5;function Hd(t){let e=new Map;for(let n of t){
+    let{host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-
+    n.connections).slice(0,nR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
     "b")?e("id"):[]})}function dt(t){let e=xe(t),n=r=>Number(e.get(r)??-1);return{master:Vd(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),monitorsReplica:e.
     get("role-reported")==="slave"||void 0}}function xr(t){return K(t)?t.map(e=>Vd(xe(e))):[]}function ct(t){return(K(t)?t.map(xe):[]).map(n=>({...Vd(n),priority:Number(
@@ -2478,10 +2478,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-d1eb4430
+  name: cache-verify-b4ece3f1
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program 6753dc1c, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program bab385e0, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -3582,7 +3582,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-4d52269c
+  name: cache-verify-16951dbe
 data:
   verify.cjs.part2: |
     ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Nn(t,e);this.settleReady(e),this.settleClosed(e)}}};async function Ln(r,e,t=1e3,n){
@@ -3661,7 +3661,8 @@ data:
     n;){let{replicationId:s,offset:i}=$n(await e.info("replication"));if(s===t.replicationId&&i>=t.offset)return;await(0,Qo.setTimeout)($f)}throw new S(`${e.address}\
      did not catch up with the master within ${Ae} ms`)}function er(r,e){return r.ask("EVAL_RO",Uf,"1",e)}var Zo=8379;var ea=8381;var Fn=6381;function ta(r){return r.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:Kf(t("\
-    addr")),field:t}})}function ra({field:r}){return r("flags").includes("U")}var zf="relay";function Kf(r){return r.startsWith("/")?zf:r.replace(/:\d+$|[[\]]/g,"")}var na="backup";var Wn="aUTH";var ia=20;async function aa({settings:r}){let{sentinels:e}=r,t={expected:`port ${6379} for the master and ${Fn} for replicas`,fix:"wait until the rolling update\
+    addr")),field:t}})}function ra({field:r}){return r("flags").includes("U")}var zf="an address behind the relay";function Kf(r){return r.startsWith("/")?zf:r.replace(
+    /:\d+$|[[\]]/g,"")}var na="backup";var Wn="aUTH";var ia=20;async function aa({settings:r}){let{sentinels:e}=r,t={expected:`port ${6379} for the master and ${Fn} for replicas`,fix:"wait until the rolling update\
      to the durable profile has replaced every pod"};return await xe(e,r,t,async n=>{let s=await Zt(n,r.masterName,E);if("kind"in s)throw Te(s,n.address);let i=[...s.
     master.port===6379?[]:[s.master],...s.replicas.filter(({port:o})=>o!==Fn)];return i.length===0?void 0:`${n.address} returns ${v(i.map(k))}`}),`all ${e.length} S\
     entinels send clients to the relay`}async function la({client:r,keys:e,settings:t}){let n=e.toWrite("held");for(let s=0;s<ia;s++){let i=Number((await oa(r)).get(

@@ -865,18 +865,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-318d496e
+      ConfigMap/company-agent-27dcfab3
       ConfigMap/company-agent-f671afb4
       ConfigMap/company-agent-37b011aa
       ConfigMap/company-auth-8e729965
       ConfigMap/company-config-2634f80a
-      ConfigMap/company-gateway-681fe3b0
+      ConfigMap/company-gateway-6973dac8
       ConfigMap/company-internal-auth-8e729965
-      ConfigMap/company-verify-d1eb4430
-      ConfigMap/company-verify-4d52269c
+      ConfigMap/company-verify-b4ece3f1
+      ConfigMap/company-verify-16951dbe
       Job.batch/company-auth-1d4f010f
       Job.batch/company-internal-auth-59f08cd8
-      Job.batch/company-verify-e500ae0f
+      Job.batch/company-verify-9a454fde
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1373,13 +1373,13 @@ spec:
               - configMap:
                   name: company-config-2634f80a
               - configMap:
-                  name: company-agent-318d496e
+                  name: company-agent-27dcfab3
               - configMap:
                   name: company-agent-f671afb4
               - configMap:
                   name: company-agent-37b011aa
               - configMap:
-                  name: company-gateway-681fe3b0
+                  name: company-gateway-6973dac8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1692,7 +1692,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-e500ae0f
+  name: company-verify-9a454fde
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1705,7 +1705,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-4d7057f5
+        cdk8s-redis-sentinel/verifies: company-843e74fd
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
@@ -1795,9 +1795,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-d1eb4430
+                  name: company-verify-b4ece3f1
               - configMap:
-                  name: company-verify-4d52269c
+                  name: company-verify-16951dbe
         - name: password
           secret:
             defaultMode: 288

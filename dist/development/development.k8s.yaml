@@ -715,16 +715,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-318d496e
+      ConfigMap/development-agent-27dcfab3
       ConfigMap/development-agent-f671afb4
       ConfigMap/development-agent-37b011aa
       ConfigMap/development-config-a4aa17c0
-      ConfigMap/development-gateway-681fe3b0
+      ConfigMap/development-gateway-6973dac8
       ConfigMap/development-internal-auth-8e729965
-      ConfigMap/development-verify-d1eb4430
-      ConfigMap/development-verify-4d52269c
+      ConfigMap/development-verify-b4ece3f1
+      ConfigMap/development-verify-16951dbe
       Job.batch/development-internal-auth-ccaaf48b
-      Job.batch/development-verify-57f757c1
+      Job.batch/development-verify-a194cb99
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1193,13 +1193,13 @@ spec:
               - configMap:
                   name: development-config-a4aa17c0
               - configMap:
-                  name: development-agent-318d496e
+                  name: development-agent-27dcfab3
               - configMap:
                   name: development-agent-f671afb4
               - configMap:
                   name: development-agent-37b011aa
               - configMap:
-                  name: development-gateway-681fe3b0
+                  name: development-gateway-6973dac8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1504,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-57f757c1
+  name: development-verify-a194cb99
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1517,7 +1517,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-b53abc03
+        cdk8s-redis-sentinel/verifies: development-7302f2c5
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development
@@ -1602,9 +1602,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-d1eb4430
+                  name: development-verify-b4ece3f1
               - configMap:
-                  name: development-verify-4d52269c
+                  name: development-verify-16951dbe
         - name: password
           secret:
             defaultMode: 288

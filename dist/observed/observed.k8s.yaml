@@ -741,17 +741,17 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-318d496e
+      ConfigMap/observed-agent-27dcfab3
       ConfigMap/observed-agent-f671afb4
       ConfigMap/observed-agent-37b011aa
       ConfigMap/observed-config-615e17e8
-      ConfigMap/observed-gateway-681fe3b0
+      ConfigMap/observed-gateway-6973dac8
       ConfigMap/observed-internal-auth-8e729965
       ConfigMap/observed-proxy-62dee08c
-      ConfigMap/observed-verify-d1eb4430
-      ConfigMap/observed-verify-4d52269c
+      ConfigMap/observed-verify-b4ece3f1
+      ConfigMap/observed-verify-16951dbe
       Job.batch/observed-internal-auth-be6204d0
-      Job.batch/observed-verify-2d23808b
+      Job.batch/observed-verify-747722bd
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1270,13 +1270,13 @@ spec:
               - configMap:
                   name: observed-config-615e17e8
               - configMap:
-                  name: observed-agent-318d496e
+                  name: observed-agent-27dcfab3
               - configMap:
                   name: observed-agent-f671afb4
               - configMap:
                   name: observed-agent-37b011aa
               - configMap:
-                  name: observed-gateway-681fe3b0
+                  name: observed-gateway-6973dac8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -5238,7 +5238,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-2d23808b
+  name: observed-verify-747722bd
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5251,7 +5251,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-f3677e08 observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-7f9730ba observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed
@@ -5340,9 +5340,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-d1eb4430
+                  name: observed-verify-b4ece3f1
               - configMap:
-                  name: observed-verify-4d52269c
+                  name: observed-verify-16951dbe
         - name: password
           secret:
             defaultMode: 288

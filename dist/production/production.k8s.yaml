@@ -696,16 +696,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-318d496e
+      ConfigMap/production-agent-27dcfab3
       ConfigMap/production-agent-f671afb4
       ConfigMap/production-agent-37b011aa
       ConfigMap/production-config-2634f80a
-      ConfigMap/production-gateway-681fe3b0
+      ConfigMap/production-gateway-6973dac8
       ConfigMap/production-internal-auth-8e729965
-      ConfigMap/production-verify-d1eb4430
-      ConfigMap/production-verify-4d52269c
+      ConfigMap/production-verify-b4ece3f1
+      ConfigMap/production-verify-16951dbe
       Job.batch/production-internal-auth-a1f29467
-      Job.batch/production-verify-0974b56a
+      Job.batch/production-verify-46e09986
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1173,13 +1173,13 @@ spec:
               - configMap:
                   name: production-config-2634f80a
               - configMap:
-                  name: production-agent-318d496e
+                  name: production-agent-27dcfab3
               - configMap:
                   name: production-agent-f671afb4
               - configMap:
                   name: production-agent-37b011aa
               - configMap:
-                  name: production-gateway-681fe3b0
+                  name: production-gateway-6973dac8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-0974b56a
+  name: production-verify-46e09986
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1497,7 +1497,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-17a1c9d4
+        cdk8s-redis-sentinel/verifies: production-179e3e55
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
@@ -1582,9 +1582,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-d1eb4430
+                  name: production-verify-b4ece3f1
               - configMap:
-                  name: production-verify-4d52269c
+                  name: production-verify-16951dbe
         - name: password
           secret:
             defaultMode: 288

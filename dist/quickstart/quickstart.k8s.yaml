@@ -839,18 +839,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-318d496e
+      ConfigMap/quickstart-agent-27dcfab3
       ConfigMap/quickstart-agent-f671afb4
       ConfigMap/quickstart-agent-37b011aa
       ConfigMap/quickstart-auth-8e729965
       ConfigMap/quickstart-config-a4aa17c0
-      ConfigMap/quickstart-gateway-681fe3b0
+      ConfigMap/quickstart-gateway-6973dac8
       ConfigMap/quickstart-internal-auth-8e729965
-      ConfigMap/quickstart-verify-d1eb4430
-      ConfigMap/quickstart-verify-4d52269c
+      ConfigMap/quickstart-verify-b4ece3f1
+      ConfigMap/quickstart-verify-16951dbe
       Job.batch/quickstart-auth-c94dccdb
       Job.batch/quickstart-internal-auth-9174ea2a
-      Job.batch/quickstart-verify-b7a970e8
+      Job.batch/quickstart-verify-acbac254
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1321,13 +1321,13 @@ spec:
               - configMap:
                   name: quickstart-config-a4aa17c0
               - configMap:
-                  name: quickstart-agent-318d496e
+                  name: quickstart-agent-27dcfab3
               - configMap:
                   name: quickstart-agent-f671afb4
               - configMap:
                   name: quickstart-agent-37b011aa
               - configMap:
-                  name: quickstart-gateway-681fe3b0
+                  name: quickstart-gateway-6973dac8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1634,7 +1634,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-b7a970e8
+  name: quickstart-verify-acbac254
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1647,7 +1647,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-bd3524ae
+        cdk8s-redis-sentinel/verifies: quickstart-16f3a2e2
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart
@@ -1732,9 +1732,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-d1eb4430
+                  name: quickstart-verify-b4ece3f1
               - configMap:
-                  name: quickstart-verify-4d52269c
+                  name: quickstart-verify-16951dbe
         - name: password
           secret:
             defaultMode: 288

@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-318d496e
+      ConfigMap/secure-agent-27dcfab3
       ConfigMap/secure-agent-f671afb4
       ConfigMap/secure-agent-37b011aa
       ConfigMap/secure-config-9f14666c
-      ConfigMap/secure-gateway-681fe3b0
+      ConfigMap/secure-gateway-6973dac8
       ConfigMap/secure-internal-auth-8e729965
-      ConfigMap/secure-verify-d1eb4430
-      ConfigMap/secure-verify-4d52269c
+      ConfigMap/secure-verify-b4ece3f1
+      ConfigMap/secure-verify-16951dbe
       Job.batch/secure-internal-auth-7fb44e9c
-      Job.batch/secure-verify-60e8a4ef
+      Job.batch/secure-verify-24542425
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1270,13 +1270,13 @@ spec:
               - configMap:
                   name: secure-config-9f14666c
               - configMap:
-                  name: secure-agent-318d496e
+                  name: secure-agent-27dcfab3
               - configMap:
                   name: secure-agent-f671afb4
               - configMap:
                   name: secure-agent-37b011aa
               - configMap:
-                  name: secure-gateway-681fe3b0
+                  name: secure-gateway-6973dac8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1603,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-60e8a4ef
+  name: secure-verify-24542425
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1616,7 +1616,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-4e5ba9bf
+        cdk8s-redis-sentinel/verifies: secure-db48d3e9
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
@@ -1710,9 +1710,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-d1eb4430
+                  name: secure-verify-b4ece3f1
               - configMap:
-                  name: secure-verify-4d52269c
+                  name: secure-verify-16951dbe
         - name: password
           secret:
             defaultMode: 288

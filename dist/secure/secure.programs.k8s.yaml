@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-agent-318d496e
+  name: secure-agent-27dcfab3
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 037de40d, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 686ddbb1, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -289,11 +289,11 @@ data:
     "SCHEDULE"),e||=s,await(0,Up.setTimeout)(Wp)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.
     me)?.replyTo(e)}};function Wt(t){return t.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Bd(n("\
-    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var tR="relay";function Bd(t){return t.startsWith("/")?tR:t.replace(/:\d+$|[[\]]/g,"")}
-    function Hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Vp({host:t,field:e}){
-    let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var nR=5;function Hd(t){let e=new Map;for(let n of t){let{
-    host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-n.
-    connections).slice(0,nR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
+    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var tR="an address behind the relay";function Bd(t){return t.startsWith("/")?tR:t.replace(
+    /:\d+$|[[\]]/g,"")}function Hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Vp({
+    host:t,field:e}){let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var nR=5;function Hd(t){let e=new Map;for(let n of t){
+    let{host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-
+    n.connections).slice(0,nR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
     "b")?e("id"):[]})}function dt(t){let e=xe(t),n=r=>Number(e.get(r)??-1);return{master:Vd(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),monitorsReplica:e.
     get("role-reported")==="slave"||void 0}}function xr(t){return K(t)?t.map(e=>Vd(xe(e))):[]}function ct(t){return(K(t)?t.map(xe):[]).map(n=>({...Vd(n),priority:Number(
@@ -2375,10 +2375,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-gateway-681fe3b0
+  name: secure-gateway-6973dac8
 data:
   gateway.cjs: |
-    "use strict";var z=require("node:path");var ft=26381;var ht=6380,X=6381;var mt=8385;var yt="relay.json",gt="term",J="relay.term",vt="redis.sock",bt="/drain",Rt="/clients",St="/heartbeat";var Et=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var At=require("node:path"),Tt="appendonlydir",_t="appendonly.aof.manifest",_s=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function wt(i){if(!i.endsWith(
+    "use strict";var z=require("node:path");var ht=26381;var ft=6380,X=6381;var mt=8385;var yt="relay.json",gt="term",J="relay.term",vt="redis.sock",bt="/drain",Rt="/clients",St="/heartbeat";var Et=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var At=require("node:path"),Tt="appendonlydir",_t="appendonly.aof.manifest",_s=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function wt(i){if(!i.endsWith(
     `
     `))return;let e,t=[];for(let n of i.slice(0,-1).split(`
     `)){let s=_s.exec(n);if(!s)return;let r=(0,At.basename)(s[1]);s[2]==="b"?e=r:s[2]==="i"&&t.push(r)}return{base:e,increments:t}}var Pt=require("node:events"),De=require("node:http");var Be=require("node:net"),kt=require("node:tls");function Ot(i,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(i),n=t?.[1]??t?.[2],s=Number(
@@ -2443,8 +2443,8 @@ data:
     n=e.indexOf(`\r
     `,t);if(n<0)return!1;let s=e.charAt(t),r=ei.includes(s)?-1:si(e.slice(t,n)),o=n+2;if(en.includes(s)&&r>=0){if(e.length<o+r+2)return!1;let a=e.slice(o,o+r),c=s===
     "="?a.slice(0,ni):"";o+=r+2,this.strings.push({start:t,end:o,type:s,format:c,value:a.slice(c.length)})}return this.missingValues+=(tn[s]??0)*Math.max(r,0)-1,this.
-    position=o,!0}takeReply(){let{input:e,position:t,strings:n}=this,s=this.rewrite(n.map(({value:a})=>a)),r="",o=0;for(let[a,{start:c,end:d,type:l,format:p,value:f}]of n.
-    entries()){if(s[a]===f)continue;let m=p+s[a];r+=`${e.slice(o,c)}${l}${m.length}\r
+    position=o,!0}takeReply(){let{input:e,position:t,strings:n}=this,s=this.rewrite(n.map(({value:a})=>a)),r="",o=0;for(let[a,{start:c,end:d,type:l,format:p,value:h}]of n.
+    entries()){if(s[a]===h)continue;let m=p+s[a];r+=`${e.slice(o,c)}${l}${m.length}\r
     ${m}\r
     `,o=d}return this.input=e.slice(t),this.position=0,this.missingValues=1,this.strings=[],r+e.slice(o,t)}};function si(i){let[e,t]=[i.charAt(0),i.slice(1)];if((en.
     includes(e)||e in tn)&&ti.test(t))return Number(t);throw new y(`${JSON.stringify(i.slice(0,40))} is not RESP`)}var ii=/^[\w.:-]*[.:][\w.:-]*$/,ri=253,oi=/^\d{1,5}$/,
@@ -2461,11 +2461,11 @@ data:
     let{sentinel:o,server:a,read:c}=zt(i.firstPort,r),d={sentinel:o,master:a,replica:i.hasReadPorts?c:a};return{host:i.host,port:d[n]}}}var an=require("node:tls"),M=class{constructor(e,t,n){this.options=e;this.handshakeTimeoutMs=t;this.onSecure=n}options;handshakeTimeoutMs;onSecure;current;accept(e){
     let t=this.options.certificate();this.current?.certificate!==t&&(this.current={certificate:t,server:this.serverFor(t)}),this.current.server.emit("connection",e)}serverFor(e){
     let{requiresClientCertificate:t}=this.options,s={...{...e,minVersion:"TLSv1.2"},requestCert:t,rejectUnauthorized:!0,handshakeTimeout:this.handshakeTimeoutMs};return(0,an.createServer)(
-    s,this.onSecure).on("tlsClientError",(o,a)=>a.destroy())}};var ui=1e4,pi=50,fi=511,hi=3e5,cn=8*1024*1024,mi=22,re=class{constructor(e){this.options=e;let t={allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:hi};
+    s,this.onSecure).on("tlsClientError",(o,a)=>a.destroy())}};var ui=1e4,pi=50,hi=511,fi=3e5,cn=8*1024*1024,mi=22,re=class{constructor(e){this.options=e;let t={allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:fi};
     this.server=(0,oe.createServer)(t,n=>this.accept(n)),this.server.maxConnections=e.maxConnections,this.server.on("drop",()=>this.countLimit("connection-limit")),
     this.terminator=e.tls&&new M(e.tls,this.greetingTimeoutMs,n=>this.connect(n.on("error",()=>n.destroy()),!0))}options;dropped={"connection-limit":0,"buffer-limit":0,
     error:0};server;terminator;sessions=new Set;bufferedBytes=0;get connections(){return this.sessions.size}async listen(){let{port:e,host:t,maxConnections:n}=this.
-    options;await(0,dn.once)(this.server.listen({port:e,host:t,backlog:Math.max(n,fi)}),"listening"),this.server.on("error",()=>this.dropped.error++)}close(){this.server.
+    options;await(0,dn.once)(this.server.listen({port:e,host:t,backlog:Math.max(n,hi)}),"listening"),this.server.on("error",()=>this.dropped.error++)}close(){this.server.
     close();for(let e of this.sessions)this.end(e)}get greetingTimeoutMs(){return this.options.greetingTimeoutMs??ui}accept(e){let t=setTimeout(()=>e.destroy(),this.
     greetingTimeoutMs);e.on("error",()=>e.destroy()).once("close",()=>clearTimeout(t)),e.once("readable",()=>{clearTimeout(t);let n=e.read();if(n===null)return void e.
     destroy();e.unshift(n),this.closeOnError(e,()=>{this.terminator&&n[0]===mi?this.terminator.accept(e):this.options.tls?.acceptsPlainText===!1?e.destroy():this.connect(
@@ -2478,13 +2478,13 @@ data:
     e),!(this.bufferedBytes<=cn)){for(let t of this.sessions)this.measure(t);for(let t of[...this.sessions].sort((n,s)=>s.bufferedBytes-n.bufferedBytes)){if(this.bufferedBytes<=
     cn)return;this.countLimit("buffer-limit"),this.end(t)}}}measure(e){let t=e.client.writableLength+e.sentinel.writableLength+e.rewriter.bufferedBytes;this.bufferedBytes+=
     t-e.bufferedBytes,e.bufferedBytes=t}end(e){this.sessions.delete(e)&&(this.bufferedBytes-=e.bufferedBytes,e.client.destroy(),e.sentinel.destroy())}};var yi=1e3;async function un(i,e=Z("gateway")){let{front:t,bind:n,runDir:s,isDurable:r}=i,o=new Map;if(!t)return o;let{external:a,members:c}=t,d={host:n,sentinel:{
-    path:(0,ln.join)(s,Vt)},tls:i.tls&&ne(i.tls,s)},l=()=>{let f=jt({...c,runDir:s});if(!f)throw new Error("The agent has not yet resolved the addresses of the memb\
-    ers.");return f},p=(f,m,R,P)=>{let F=gi(e,f,R);o.set(f,new re({...d,port:m,maxConnections:R,addressMap:P,onLimit:F}))};return r&&p("internal",26379,t.maxConnections,
-    f=>f&&i.tls?.transition?rn(c,l()):qe),a&&p("external",ft,a.maxConnections,()=>on({...a,hasReadPorts:r},[c,l()])),await Promise.all([...o.values()].map(f=>f.listen())),
+    path:(0,ln.join)(s,Vt)},tls:i.tls&&ne(i.tls,s)},l=()=>{let h=jt({...c,runDir:s});if(!h)throw new Error("The agent has not yet resolved the addresses of the memb\
+    ers.");return h},p=(h,m,R,P)=>{let F=gi(e,h,R);o.set(h,new re({...d,port:m,maxConnections:R,addressMap:P,onLimit:F}))};return r&&p("internal",26379,t.maxConnections,
+    h=>h&&i.tls?.transition?rn(c,l()):qe),a&&p("external",ht,a.maxConnections,()=>on({...a,hasReadPorts:r},[c,l()])),await Promise.all([...o.values()].map(h=>h.listen())),
     o}function gi(i,e,t){let n={"connection-limit":`Refused an ${e} client of Sentinel, because ${t} are connected. Raise the memory in resources.gateway and resour\
     ces.sentinel.`,"buffer-limit":`Closed an ${e} client of Sentinel, because its unread data has filled the buffers.`},s=new Map;return r=>{let o=performance.now();
     o-(s.get(r)??-1/0)<yi||(s.set(r,o),i({event:`sentinel-${r}`,message:n[r]}))}}function pn(i){return[...i.values()].reduce((e,{dropped:t})=>e+t["connection-limit"],
-    0)}function fn(i){let e=[...i].map(([n,s])=>[{clients:n},s.connections]),t=[...i].flatMap(([n,s])=>Object.entries(s.dropped).map(([r,o])=>[{clients:n,reason:r},
+    0)}function hn(i){let e=[...i].map(([n,s])=>[{clients:n},s.connections]),t=[...i].flatMap(([n,s])=>Object.entries(s.dropped).map(([r,o])=>[{clients:n,reason:r},
     o]));return[S("front_connections","Open client connections to Sentinel through the front (the gateway's Sentinel proxy).",e),T("front_dropped_connections_total",
     "Client connections that the front (the gateway's Sentinel proxy) has closed, by reason.",t)]}var ms=require("node:events"),ct=require("node:fs");var vi=5;function mn(i){let e=new Map;for(let t of i){let{host:n}=t,{connections:s=0,idle:r=0}=e.get(n)??{};e.set(n,{host:n,connections:s+t.connections,idle:r+t.
     idle})}return[...e.values()].sort((t,n)=>n.connections-t.connections).slice(0,vi)}function w(i){let e=0;for(let s of i){e+=16;for(let r of s)e+=16+Buffer.byteLength(r)}let t=Buffer.allocUnsafe(e),n=0;for(let s of i){n+=t.write(`*${s.length}\r
@@ -2525,7 +2525,7 @@ data:
     [{ticket:t,keys:void 0,bytes:0}],this.bytes=0;return}this.generations.at(-1)?.ticket!==t&&this.generations.push({ticket:t,keys:new Set,bytes:0});let s=this.generations.
     at(-1);if(s.keys){for(let r of e)s.keys.add(r);s.bytes+=n,this.bytes+=n}}confirm(e){let{generations:t}=this;for(;t[0]&&t[0].ticket<=e;)this.bytes-=t.shift().bytes}includeAny(e){
     for(let{keys:t}of this.generations)for(let n of e)if(t?.has(n)??!0)return!0;return!1}};function Sn(i,e){return i.offset>e}function Ge(i,e){return e===void 0||e!==i}function En({replicas:i,fsynced:e},{peers:t,required:n},s,r,o){let a=i.filter(p=>p.
-    state==="online"&&Sn(p,s)),c=a.filter(({port:p})=>p!==0),d=t.filter(p=>c.some(({host:f})=>f===p)).length;if(d<n)return["WAIT",a.length+n-d];if(!r||!e)return;let l=n+
+    state==="online"&&Sn(p,s)),c=a.filter(({port:p})=>p!==0),d=t.filter(p=>c.some(({host:h})=>h===p)).length;if(d<n)return["WAIT",a.length+n-d];if(!r||!e)return;let l=n+
     c.length-d;return e.replicas<l?["WAITAOF",l]:e.locally||o?void 0:"flush"}function An(i,e,t){return i.filter(n=>n===e).length>=t}function Tn({previous:i},e,t){return i?.
     replicationId===e&&Sn(i,t)}function _n({previous:i},e,t){return i?.replicationId===e&&i.offset>=t}var wn=100,Ti=250,_i=10,xn=1e3,wi=1e4,xi=2e3,ki=2,Oi=2**20,ce=class{constructor(e,t){this.host=e;this.nextTicket=t}host;nextTicket;watch;retryAt=-1/0;isScheduled=!1;changesSinceRead=0;check(e,t,n){
     this.changesSinceRead=0;let s=this.watch??this.start(t);return!s||s.uncheckedBytes>Oi||s.changed.includeAny(e)?!1:(s.uncheckedBytes+=C(e),s.unchecked.push({keys:e,
@@ -2537,8 +2537,8 @@ data:
     this.run(e)}))}run(e){let{host:t}=this,n={reads:e.unchecked.splice(0),since:t.now()},s=()=>t.now()-e.witnessedAt<t.maxStaleMs,r=()=>t.term()===e.term,o=!s(),a=o?
     2:1,c=d=>{if(this.watch===e)if(!d)this.fail();else{if(--a>0)return;!o&&!s()?([o,a]=[!0,1],this.askPeers(e,c)):this.finish(e,n)}};e.usedAt=n.since,e.uncheckedBytes=
     0,e.checks.add(n),e.keys.sync(d=>c(d&&r())),o&&this.askPeers(e,c)}askPeers(e,t,n=e.required){let{witnesses:s,term:r,required:o}=e,a=this.host.now(),c=[],d=[...s],
-    l=!1,p=()=>{if(!l&&this.watch===e)for(let m of d.splice(0))f(m)},f=m=>m.ask(R=>{l||(c.push(R),R===r&&s.unshift(...s.splice(s.indexOf(m),1)),l=An(c,r,o),l&&(e.witnessedAt=
-    Math.max(e.witnessedAt,a)),l||c.length===s.length?t(l):R!==r&&p())});for(let m of d.splice(0,n))f(m);d.length>0&&this.host.after(_i,p)}finish(e,t){let n=0;e.checks.
+    l=!1,p=()=>{if(!l&&this.watch===e)for(let m of d.splice(0))h(m)},h=m=>m.ask(R=>{l||(c.push(R),R===r&&s.unshift(...s.splice(s.indexOf(m),1)),l=An(c,r,o),l&&(e.witnessedAt=
+    Math.max(e.witnessedAt,a)),l||c.length===s.length?t(l):R!==r&&p())});for(let m of d.splice(0,n))h(m);d.length>0&&this.host.after(_i,p)}finish(e,t){let n=0;e.checks.
     delete(t);for(let{keys:s,done:r}of t.reads){let o=!e.changed.includeAny(s);o&&n++,r(o)}this.host.report.readClean(n),e.unchecked.length>0&&this.schedule()}fail(){
     this.retryAt=this.host.now()+xn,this.stop()}tick(e){let{host:t}=this;t.after(Math.min(wn,t.maxStaleMs/2||wn),()=>{if(this.watch!==e)return;let[n]=e.checks;n&&t.
     now()-n.since>=Ti?this.fail():t.now()-e.usedAt>=wi||this.changesSinceRead>xi?this.stop():(this.askPeers(e,()=>{},1/0),this.tick(e))})}};var de=class{constructor(e){this.host=e}host;markerWaits=[];fsyncMs=0;isOpen=!0;delayed=[];awaited=1/0;observeMarker(e){let{markerWaits:t}=this;t.push(Math.min(
@@ -2552,9 +2552,9 @@ data:
     return t.slice(0,t.findLastIndex(({offset:n})=>n!==void 0&&e(n))+1)}};var pe=class{constructor(e){this.host=e}host;asked=new Set;states=new Map;ask(e,t,n){let{states:s}=this;for(let r of e)this.asked.has(r)||(this.asked.add(r),this.
     host.askPeer(r,o=>{this.asked.delete(r),s.set(r,Mi(o,t)),typeof o=="object"&&o.role==="master"&&o.replicationId!==t.replicationId&&n(r,o)}))}reset(){(this.states.
     size>0||this.asked.size>0)&&(this.states=new Map)}haveMajority(e,...t){return 2*e.filter(s=>t.includes(this.states.get(s)??"here")).length>e.length+1}};function Mi(i,{
-    replicationId:e}){return i==="down"?"down":typeof i=="string"||i.linkUp&&i.replicationId!==e?"away":"here"}var fe=3e4,kn=250,Ci=10,Ni=25,On=1e3,Li=2,Ii=.8,Mn="NOREPLICAS Not enough good replicas to confirm a reply.",Bi="READONLY You can't write against a read only re\
+    replicationId:e}){return i==="down"?"down":typeof i=="string"||i.linkUp&&i.replicationId!==e?"away":"here"}var he=3e4,kn=250,Ci=10,Ni=25,On=1e3,Li=2,Ii=.8,Mn="NOREPLICAS Not enough good replicas to confirm a reply.",Bi="READONLY You can't write against a read only re\
     plica. This port serves only the master's clients.",Pi="MASTERDOWN This server is not the master, and is not connected to one.",Cn="the server's role or replica\
-    tion ID has changed",he=class{constructor(e){this.host=e;this.groups=new de(e),this.peers=new pe(e),this.reads=new ce(e,()=>this.openBatch?.ticket??this.lastTicket+
+    tion ID has changed",fe=class{constructor(e){this.host=e;this.groups=new de(e),this.peers=new pe(e),this.reads=new ce(e,()=>this.openBatch?.ticket??this.lastTicket+
     1)}host;sessions=new Set;tenure;access={peers:[],required:1/0,timeoutMs:0};batches=[];openBatch;orphans;closeOrphans=()=>{};confirmation;link;spareLink;nextMarker;confirmedVersion;writesInARow=0;groups;reads;isScheduled=!1;isWatching=!1;awaitsReply=!1;lacksReplicas=!1;lastTicket=0;peers;drains=[];suspension;get waitedMs(){
     let[e]=this.batches;return e?this.host.now()-e.since:0}prepare(){this.link?.isClosed!==!1&&this.collect()}accept(e){this.collect().clients.push(e)}submit(e,t){this.
     watch(),this.groups.submit(()=>{this.awaitsReply=!0,e()},t)}check(e,t,n){return this.tenure?.role!=="master"||this.suspension||!this.sessions.has(e)?!1:(this.awaitsReply=
@@ -2598,10 +2598,10 @@ data:
     e.tenure),this.collect(),this.pollForOrphans(e,t))})}findNewMaster(e){this.peers.ask(this.access.peers,e,(t,n)=>{this.tenure===e&&this.fail("role-changed",`${t}\
      has become the master`),this.orphans?.tenure===e&&this.releaseOrphans(n)})}releaseOrphans(e){this.orphans?.release(e),this.closeOrphans()}watch(){this.isWatching||
     (this.isWatching=!0,this.host.after(kn,()=>{if(this.isWatching=!1,this.awaitsReply&&this.batches.length===0&&(this.awaitsReply=!1,this.collect()),this.batches.length===
-    0)return;let{tenure:e,waitedMs:t}=this;e?.role==="master"?this.watchMaster(e,t):t>=fe&&this.fail("server-unavailable",`the server stalled for ${fe} ms`),this.watch()}))}watchMaster(e,t){
+    0)return;let{tenure:e,waitedMs:t}=this;e?.role==="master"?this.watchMaster(e,t):t>=he&&this.fail("server-unavailable",`the server stalled for ${he} ms`),this.watch()}))}watchMaster(e,t){
     let{peers:n,timeoutMs:s}=this.access;if(t>=kn&&this.findNewMaster(e),t<s)return;if(this.peers.haveMajority(n,"away")){this.fail("unconfirmed",`this master has b\
     een cut off from most servers for ${s} ms`);return}this.lacksReplicas&&this.refuseReads(e);let r=this.batches.find(({replies:o})=>o.length>0)?.since??1/0;this.host.
-    now()-r>=fe&&this.peers.haveMajority(n,"away","down")&&this.fail("unconfirmed",`most servers have been down for ${fe} ms`)}refuseReads(e){let t=ue(this.batches),
+    now()-r>=he&&this.peers.haveMajority(n,"away","down")&&this.fail("unconfirmed",`most servers have been down for ${he} ms`)}refuseReads(e){let t=ue(this.batches),
     n=new Set([...t].filter(r=>r.refuseReads(Mn)));for(let r of this.batches)r.replies=r.replies.filter(({session:o})=>!n.has(o));for(let r of this.takeClients())this.
     admit(r,e);let s=[this.batches[0],this.openBatch,this.nextMarker?.batch,this.confirmation?.batch];this.batches=this.batches.filter(r=>r.replies.length>0||s.includes(
     r))}finishDrain(){this.suspension&&this.suspend(On);for(let e of this.drains.splice(0))e()}suspend(e){let t=e>0?{}:void 0;this.suspension=t;for(let n of this.sessions)
@@ -2660,7 +2660,7 @@ data:
     t),fileSize:rr(t),linkUp:s.includes("master_link_status:up"),replicas:ir(s,e)}:{kind:"error",message:"INFO has no replication section"}}function ir(i,e){let t=[];
     for(let n=Vn.exec(i);n;n=Vn.exec(i)){let[,s="",r,o="",a]=n;t.push({host:e?.[s]??s,port:Number(r),state:o,offset:Number(a)})}return t}function rr(i){let[,e,t,n]=nr.
     exec(i)??[];return e===void 0?void 0:{bytes:Number(e)+Number(n),includesBase:t!=="0"}}function or(i){let e=sr.exec(i);if(!e)return;let[,t,n,s,r,o,a,c]=e;return`${Number(
-    r)+Number(o)} ${s} ${t} ${n} ${a} ${c}`}var hs=require("node:net");var V=Number.MAX_SAFE_INTEGER,Ee=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];released=0;get isEmpty(){return this.entries.
+    r)+Number(o)} ${s} ${t} ${n} ${a} ${c}`}var fs=require("node:net");var V=Number.MAX_SAFE_INTEGER,Ee=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];released=0;get isEmpty(){return this.entries.
     length===0}add(e){let{bytes:t,ticket:n}=e,{entries:s}=this;if(n===0&&this.isEmpty){this.client.write(t);return}if(n!==0&&n!==V)for(let r=s.length-1;s[r]?.ticket===
     V;r--)s[r].ticket=n;s.push(e),this.bytes+=t.length,this.budget.used+=t.length}release(e){let{entries:t}=this;this.released=Math.max(this.released,e);let n=0;for(;n<
     t.length&&t[n].ticket<=this.released;)n++;if(n===0)return;let s=n===1?t.shift().bytes:Buffer.concat(t.splice(0,n).map(ar));this.bytes-=s.length,this.budget.used-=
@@ -2696,11 +2696,11 @@ data:
     ay-shared"],...n==="0"?[]:[["SELECT",n]]],r=w(s.map(o=>o.map(a=>Buffer.from(a,"latin1"))));return this.cached={key:r.toString("latin1"),commands:r,count:s.length},
     this.cached}update([e="",...t],n){let s=e.toLowerCase();this.cached=void 0,n&&s==="hello"&&(this.credentials=void 0),!n&&(s==="auth"?this.credentials=t.length===
     1?["default",...t]:t:s==="select"?this.database=t[0]:s==="hello"&&this.hello(t))}makeUnique(){this.isUnique=!0,this.cached=void 0}hello([e=this.protocol,...t]){
-    for(this.protocol=e;t.length>0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[fr,hr,ns]=[10,45,48],[nt,ss,is,mr,rs]=[1,2,3,4,5],os=new Uint8Array(256).fill(nt);for(let[i,e]of Object.entries({"$=!":ss,"*~>":is,"%":mr,"|":rs}))for(let t of Buffer.
+    for(this.protocol=e;t.length>0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[hr,fr,ns]=[10,45,48],[nt,ss,is,mr,rs]=[1,2,3,4,5],os=new Uint8Array(256).fill(nt);for(let[i,e]of Object.entries({"$=!":ss,"*~>":is,"%":mr,"|":rs}))for(let t of Buffer.
     from(i))os[t]=e;var A=class{missing=0;payload=0;shape=0;length=0;isNull=!1;get isAtBoundary(){return this.missing===0&&this.payload===0}next(e,t,n){for(let s=t;s<
     n;){if(this.payload>0){let r=Math.min(this.payload,n-s);this.payload-=r,s+=r}else{if(this.shape===0&&this.startLine(e[s++]),s=this.readLine(e,s,n),s++===n)break;
     this.endLine()}if(this.isAtBoundary)return s}return-1}startLine(e){this.missing||=1,this.shape=os[e],this.length=0,this.isNull=!1}readLine(e,t,n){let s=t;for(;s<
-    n&&e[s]!==fr;s++){let r=e[s];r===hr?this.isNull=!0:r>=ns&&this.shape!==nt&&(this.length=10*this.length+r-ns)}return s}endLine(){let{shape:e,length:t}=this;this.
+    n&&e[s]!==hr;s++){let r=e[s];r===fr?this.isNull=!0:r>=ns&&this.shape!==nt&&(this.length=10*this.length+r-ns)}return s}endLine(){let{shape:e,length:t}=this;this.
     shape=0,e!==rs&&this.missing--,!(e===nt||this.isNull)&&(e===ss?this.payload=t+2:this.missing+=e===is?t:2*t)}};var as=require("node:fs");var q=Buffer.allocUnsafeSlow(64*1024),j=2048,yr=q.subarray(0,j),gr=1024*1024,vr=1/8,br=2048,Rr=16*1024,_e=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
     return Math.min(gr,Math.floor((this.limit-this.used)*vr))}},x=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;let r=s?q:yr;this.socket=t({buffer:()=>this.
     reserved>0?q.subarray(0,this.reserved):r,callback:(o,a)=>(this.reserve(0),n.data(q,o),o===a.length&&!this.isPaused&&this.reserve(Math.min(e.allowance,q.length)),
@@ -2752,32 +2752,32 @@ data:
     tin1",o,r)):c>=0&&this.setupReplies--:s.length===0?this.wire.socket.destroy():(this.collect(e,o,r),c>=0&&this.finishReply())}}failSetup(e){this.isDenied=/^-(WRONGPASS|NOAUTH|NOPERM) /.
     test(e),this.wire.socket.destroy()}collect(e,t,n){this.replyBytes+=n-t;let s=Math.max(at*2,Math.min(Br,this.budget.allowance));this.replyBytes>s&&(this.parts=void 0),
     this.parts?.push(k(e,t,n))}finishReply(){let{parts:e}=this,t=e?.length===1?e.pop():e&&Buffer.concat(e.splice(0));this.parts??=[],this.replyBytes=0,this.unansweredBytes-=
-    this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Hr=16,$r=1e3,Ur=4096,Vr=128,Yr=w([["ROLE"]]),Kr=/^\*3\r\n\$6\r\nmaster\r\n:(\d+)\r\n/,h=new xe,Oe=class{constructor(e,t){this.session=e;this.services=t;this.
+    this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Hr=16,$r=1e3,Ur=4096,Vr=128,Yr=w([["ROLE"]]),Kr=/^\*3\r\n\$6\r\nmaster\r\n:(\d+)\r\n/,f=new xe,Oe=class{constructor(e,t){this.session=e;this.services=t;this.
     replies=new we(e.deliver,t.budget)}session;services;replies;sharedRequest;sharedKeys;ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;endsWithPop=!1;isRoleDenied=!1;get isWaiting(){
     return this.sharedRequest!==void 0||this.counting instanceof AbortController}cancel(){this.counting instanceof AbortController&&this.counting.abort()}tick(){this.
     ownCommands||=1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Hr),0;let r=typeof this.counting=="\
     number"?this.sendCountedWait(e,this.counting):this.replyWithTerms(e),o=r;for(;o<e.length;)if(n.isAdmitted&&!s.isTracking)o=e.length;else if(this.largeRequest)o=
-    this.skipLargeRequest(this.largeRequest,e,o);else{let a=h.scan(e,o),c=this.forwardableKind(a,t);if(!c)break;if(o===0&&a===e.length&&this.share(c,e))return a;this.
+    this.skipLargeRequest(this.largeRequest,e,o);else{let a=f.scan(e,o),c=this.forwardableKind(a,t);if(!c)break;if(o===0&&a===e.length&&this.share(c,e))return a;this.
     expect(c),a>=0?o=a:this.largeRequest=new A}return o>r&&this.sendOwn(e,r,o),o}sharedReply(e){let{session:t,sharedKeys:n}=this,s=this.sharedRequest;this.sharedRequest=
     void 0,(!e||e.length>Ur)&&(this.ownCommands=$r),e?t.deliver(e,!it(e,0,e.length),n?1:0,n):n?(this.replies.expectLookup(n),t.send(s,0,s.length)):t.abort(),t.resume()}sendOwn(e,t,n){
     let{session:s,replies:r}=this,o=this.endsWithPop&&!this.isRoleDenied&&!r.mayQueue;if(this.endsWithPop=!1,o&&r.expect("discovery",void 0,this.takeOffset),o&&r.isTracking){
     let a=Buffer.concat([e.subarray(t,n),Yr]);s.send(a,0,a.length)}else s.send(e,t,n)}takeOffset=e=>{let t=Kr.exec(e)?.[1];return t!==void 0&&this.replies.hasElements&&
     this.session.noteWrite(Number(t)),this.isRoleDenied||=e.startsWith("-NOPERM"),""};replyWithTerms(e){let{session:t,replies:n}=this;if(t.isAdmitted||t.isBlocked||
-    !n.isIdle||!n.hasSucceeded)return 0;let s=0;for(let r=h.scan(e,0);r>=0&&r<=Vr&&Y(h)==="term";r=h.scan(e,s))s=r,t.deliver(Buffer.from(`+${this.services.term()??""}\
+    !n.isIdle||!n.hasSucceeded)return 0;let s=0;for(let r=f.scan(e,0);r>=0&&r<=Vr&&Y(f)==="term";r=f.scan(e,s))s=r,t.deliver(Buffer.from(`+${this.services.term()??""}\
     \r
-    `),!1,0);return s}forwardableKind(e,t){if(e===O&&h.minSize<=t)return;let n=e>=0?Y(h):qr(e);if(this.session.isAdmitted)return n==="wait"&&this.startsCounting()?void 0:
+    `),!1,0);return s}forwardableKind(e,t){if(e===O&&f.minSize<=t)return;let n=e>=0?Y(f):qr(e);if(this.session.isAdmitted)return n==="wait"&&this.startsCounting()?void 0:
     n;if(!Zn(n))return n;this.session.requestAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:(this.largeRequest=void 0,s)}share(e,t){
-    let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||h.isInline||t.length>at)return!1;let{setup:s}=n.login,r=s&&this.
-    services.shared.send(this,s,e,t);return r==="denied"&&n.login.makeUnique(),r!=="sent"?!1:(this.sharedRequest=t,this.sharedKeys=e==="lookup"?tt(h):void 0,e==="up\
-    date"&&(this.replicasOfUpdates=0),!0)}startsCounting(){if(this.replies.login.makeUnique(),/^waitaof$/i.test(h.text(0))&&h.text(1)!=="0"&&this.services.needsServerFsync(),
-    this.replicasOfUpdates===1/0||this.replies.mayQueue)return!1;let e=performance.now();return this.counting=new AbortController,this.services.countReplicas(h.texts(),
-    this.counting.signal).then(t=>{this.replicasOfUpdates=t,this.counting=performance.now()-e,this.session.resume()}),!0}sendCountedWait(e,t){let n=h.scan(e,0),s=h.
+    let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||f.isInline||t.length>at)return!1;let{setup:s}=n.login,r=s&&this.
+    services.shared.send(this,s,e,t);return r==="denied"&&n.login.makeUnique(),r!=="sent"?!1:(this.sharedRequest=t,this.sharedKeys=e==="lookup"?tt(f):void 0,e==="up\
+    date"&&(this.replicasOfUpdates=0),!0)}startsCounting(){if(this.replies.login.makeUnique(),/^waitaof$/i.test(f.text(0))&&f.text(1)!=="0"&&this.services.needsServerFsync(),
+    this.replicasOfUpdates===1/0||this.replies.mayQueue)return!1;let e=performance.now();return this.counting=new AbortController,this.services.countReplicas(f.texts(),
+    this.counting.signal).then(t=>{this.replicasOfUpdates=t,this.counting=performance.now()-e,this.session.resume()}),!0}sendCountedWait(e,t){let n=f.scan(e,0),s=f.
     texts(),r=s.pop(),o=/^[1-9]\d{0,9}$/.test(r)?`${Math.max(1,Math.round(Number(r)-t))}`:r,a=w([[...s,o].map(c=>Buffer.from(c,"latin1"))]);return this.counting=void 0,
     this.expect("wait"),this.session.send(a,0,a.length),n}expect(e){let{replies:t}=this;this.ownCommands>0&&this.ownCommands--,this.endsWithPop=e==="pop",e==="feed"&&
-    t.isIdle&&this.session.leave(),e==="lookup"?t.expectLookup(tt(h)):t.expect(e,e==="login"?h.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.services;
+    t.isIdle&&this.session.leave(),e==="lookup"?t.expectLookup(tt(f)):t.expect(e,e==="login"?f.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.services;
     if(e==="discovery")return s=>es(s,t,this.replies.login.isMember?t.master:t.read);if(e!=="wait")return;let n=this.replicasOfUpdates;return s=>s.replace(/(?<=:)\d+(?=\r\n$)/,
-    r=>`${Math.min(Number(r),n)}`)}};function qr(i){return i===O&&h.count>0&&K(Y(h))?"other":"opaque"}function ps(i){for(let e=0;e<i.length;)if(e=h.scan(i,e),e<0||Y(
-    h)!=="lookup")return!0;return!1}function fs(i){let e=0;for(let t=0;t>=0&&t<i.length;)t=h.scan(i,t),t>=0&&e++;return Math.max(e,1)}var G=500,jr=5e3/G,Gr=1e4/G,zr=64*1024,Xr=10,Ce=Buffer.alloc(0),Ne=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new x(n.budget,e,{data:(s,r)=>this.
+    r=>`${Math.min(Number(r),n)}`)}};function qr(i){return i===O&&f.count>0&&K(Y(f))?"other":"opaque"}function ps(i){for(let e=0;e<i.length;)if(e=f.scan(i,e),e<0||Y(
+    f)!=="lookup")return!0;return!1}function hs(i){let e=0;for(let t=0;t>=0&&t<i.length;)t=f.scan(i,t),t>=0&&e++;return Math.max(e,1)}var G=500,jr=5e3/G,Gr=1e4/G,zr=64*1024,Xr=10,Ce=Buffer.alloc(0),Ne=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new x(n.budget,e,{data:(s,r)=>this.
     receive(s,r),drained:()=>this.settle()}),this.outbox=new Ee(this.client,n.budget),this.router=new Oe(this,n),this.server=this.dial(),this.client.socket.once("en\
     d",()=>this.endRequests()).once("close",()=>this.endRequests())}port;services;admission="none";client;server;outbox;router;unread=Ce;refusal;isSubmitted=!1;isSuspended=!1;requestsEnded=!1;repliesEnded=!1;isClosed=!1;ticks=0;lastRequestTick=0;lingeredTicks=0;get isAdmitted(){
     return this.admission==="granted"}get isBlocked(){return this.client.isBlocked}get hasLoggedIn(){return this.router.replies.hasSucceeded}get connection(){let e=(this.
@@ -2792,7 +2792,7 @@ data:
     jr)&&(e.queued>0&&this.services.stoppedReading(),this.close(),e.reset())}send(e,t,n){this.server.write(e,t,n)}deliver=(e,t,n,s)=>{if(this.isClosed)return;let{relay:r}=this.
     services,o={bytes:e,ticket:0,reads:n};if(t&&this.isAdmitted){let a=s&&r.check(this,s,c=>this.decide(o,c));o.ticket=a?V:r.hold(this,this.release)}this.outbox.add(
     o)};noteWrite(e){this.services.relay.noteWrite(this,e)}resume(){this.unread.length>0&&!this.isSubmitted&&(this.isSubmitted=!0,this.isAdmitted?this.services.relay.
-    submit(this.forward,this.mayWrite):this.forward()),this.settle()}dial(){let{budget:e,path:t}=this.services,n=new x(e,o=>(0,hs.connect)({path:t,allowHalfOpen:!0,
+    submit(this.forward,this.mayWrite):this.forward()),this.settle()}dial(){let{budget:e,path:t}=this.services,n=new x(e,o=>(0,fs.connect)({path:t,allowHalfOpen:!0,
     onread:o}),{data:(o,a)=>{this.router.replies.receive(o,a),this.settle()},drained:()=>this.resume()}),s=()=>{this.repliesEnded=!0,this.settle()},r=()=>{this.isClosed||
     (this.server=this.dial())};return n.socket.once("connect",()=>this.resume()).once("end",s),n.socket.once("error",({code:o})=>o==="EAGAIN"?setTimeout(r,Xr):s()),
     n}receive(e,t){if(this.isClosed)return;this.lastRequestTick=this.ticks;let{unread:n}=this;this.setUnread(n.length>0?Buffer.concat([n,e.subarray(0,t)]):k(e,0,t)),
@@ -2803,25 +2803,25 @@ data:
     this.unread);decide(e,t){this.isClosed||(t?(e.ticket=0,this.release(0)):e.ticket===V&&(e.ticket=this.services.relay.hold(this,this.release)))}release=e=>{this.outbox.
     release(e),this.settle()};settle(){let{client:e,server:t,outbox:n,router:s,unread:r}=this;if(e.isBroken&&e.socket.destroy(),this.isClosed){e.socket.destroyed&&this.
     services.ended(this);return}let o=this.isSubmitted||s.isWaiting||!this.canForward;e.pause(o&&r.length>0&&r.length>=this.maxUnread);let a=n.bytes+e.queued;t.pause(
-    e.isBlocked||a>0&&a+j>this.services.budget.allowance),this.refusal!==void 0&&!s.replies.awaitsReply?(n.add({bytes:et(this.refusal,fs(r)),ticket:0,reads:0}),this.
+    e.isBlocked||a>0&&a+j>this.services.budget.allowance),this.refusal!==void 0&&!s.replies.awaitsReply?(n.add({bytes:et(this.refusal,hs(r)),ticket:0,reads:0}),this.
     close()):this.repliesEnded?n.isEmpty&&!s.isWaiting&&this.close():this.requestsEnded&&(!o||r.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};var Jr=1e3,Qr=3e3,Zr=4,Le=class{constructor(e){this.endpoint=e}endpoint;connection;reconnectAt=-1/0;ask(e){let t=this.connect()?.send([J]);Promise.resolve(t).then(
     n=>e(n?.kind==="reply"?String(n.reply):void 0))}close(){this.connection?.close()}connect(){if(this.connection&&this.connection.state!=="closed")return this.connection;
     if(!(performance.now()<this.reconnectAt)){this.reconnectAt=performance.now()+Jr;try{return this.connection=v.open(this.endpoint(),{maxPending:Zr,idleTimeoutMs:Qr}),
     this.connection}catch{return}}}};var eo=6e4;async function ys(i,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:r}=i;await Pn(i.host??"127.0.0.1");let o=new Re(e),a=()=>JSON.parse((0,ct.readFileSync)(
     s,"utf8")),c=()=>{try{return(0,ct.readFileSync)(i.termFile,"utf8")}catch{return}},d=new ms.EventEmitter,l=new be(i.aofDir,()=>d.emit("change")),p=new me(u=>L(t,
-    u),i.engine==="valkey"),f=new he({now:()=>performance.now(),after:(u,g)=>setTimeout(g,u).unref(),defer:setImmediate,access:a,connect:()=>new Se(t,a(),p),askPeer:(u,g)=>{
+    u),i.engine==="valkey"),h=new fe({now:()=>performance.now(),after:(u,g)=>setTimeout(g,u).unref(),defer:setImmediate,access:a,connect:()=>new Se(t,a(),p),askPeer:(u,g)=>{
     qn({host:u,port:n.read},a).then(g)},file:l,requestAcks:u=>p.request(u),term:c,watchKeys:(u,g)=>new ge(L(t,u),g),connectWitness:u=>new Le(()=>Ze({host:u,port:n.read},
-    a())),maxStaleMs:i.maxStaleMs??0,report:o}),m=new Set,R=new _e(i.bufferBytes),P=new ke(t,R,i.sharingDemand),F,Ss={relay:f,budget:R,path:t,ports:n,shared:P,countReplicas:(u,g)=>jn(
+    a())),maxStaleMs:i.maxStaleMs??0,report:o}),m=new Set,R=new _e(i.bufferBytes),P=new ke(t,R,i.sharingDemand),F,Ss={relay:h,budget:R,path:t,ports:n,shared:P,countReplicas:(u,g)=>jn(
     t,a,u,g),needsServerFsync:()=>l.pause(eo),term:c,loginOverdue:async u=>{F??=Rn(L(t),["PING"]).then(g=>g.kind==="denied"&&g.message.startsWith("NOAUTH")),!(!await F||
     u.hasLoggedIn)&&(u.refuse("NOAUTH Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-rea\
-    ding",1,"the server dropped a client that does not read its replies"),ended:u=>m.delete(u)},Es=(u,g)=>{f.prepare();let pt=new Ne(u,g,Ss);if(m.add(pt),m.size<=r)
+    ding",1,"the server dropped a client that does not read its replies"),ended:u=>m.delete(u)},Es=(u,g)=>{h.prepare();let pt=new Ne(u,g,Ss);if(m.add(pt),m.size<=r)
     return;pt.refuse("ERR max number of clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${r} clients. Raise resources.gateway.memor\
     y`)},As=await Promise.all(["master","read"].map(u=>Hn(n[u],i,g=>Es(g,u)))),Ts=setInterval(()=>{F=void 0,P.tick();for(let u of m)u.tick()},G).unref();return{drain:()=>new Promise(
-    u=>f.drain(u)),refused:()=>o.refused,hosts:()=>mn([...m].map(({connection:u})=>u)),fsyncs:()=>l.replacesServerFsync,fsyncEvents:d,metrics:()=>[S("relay_connecti\
+    u=>h.drain(u)),refused:()=>o.refused,hosts:()=>mn([...m].map(({connection:u})=>u)),fsyncs:()=>l.replacesServerFsync,fsyncEvents:d,metrics:()=>[S("relay_connecti\
     ons","Open client connections.",m.size),S("relay_held_bytes","Bytes of buffered requests and replies.",R.used),S("relay_unconfirmed_seconds","Time since the old\
-    est unconfirmed reply arrived.",f.waitedMs/1e3),S("relay_fsyncs","Whether the relay fsyncs the master's file instead of the server.",Number(l.replacesServerFsync)),
+    est unconfirmed reply arrived.",h.waitedMs/1e3),S("relay_fsyncs","Whether the relay fsyncs the master's file instead of the server.",Number(l.replacesServerFsync)),
     T("relay_shared_commands_total","Commands that were sent on a server connection that several clients share.",P.commands),...o.metrics],close:()=>{clearInterval(
-    Ts);for(let u of As)u.close();f.close(),p.close();for(let u of m)u.close()}}}var vs=require("node:net");var to={downAfter:B("DOWN_AFTER_MS",1,100),failoverTimeout:B("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:no("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:B("WHE\
+    Ts);for(let u of As)u.close();h.close(),p.close();for(let u of m)u.close()}}}var vs=require("node:net");var to={downAfter:B("DOWN_AFTER_MS",1,100),failoverTimeout:B("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:no("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:B("WHE\
     N_EMPTY_AFTER",1e3),whenAbandonedAfter:B("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:i=>i,read:i=>i.number("MIN_REPLICAS",0,99)},maxLag:B(
     "MAX_LAG",1e3),isDurable:Ie("HOLDS_REPLIES"),syncsWrites:Ie("SYNCS_WRITES"),detectNodeLoss:Ie("DETECT_NODE_LOSS"),switchOverOnSlowDisk:Ie("SWITCH_OVER_ON_SLOW_D\
     ISK"),grace:B("GRACE",1e3,1)};function B(i,e,t=0){return{variable:i,write:n=>n/e,read:n=>n.number(i,t,864e5/e)*e}}function Ie(i){return{variable:i,write:e=>e?"y\
@@ -2840,12 +2840,12 @@ data:
     NTINELS")?ro(e):void 0}})}function io(i){return{clients:i.oneOf("TLS_CLIENTS",["none","optional","required"]),transition:i.has("TLS_TRANSITION")?i.oneOf("TLS_TR\
     ANSITION",["accept","prefer"]):void 0}}function ro(i){return{maxConnections:i.number("FRONT_CONNECTIONS",1),members:{servers:i.hosts("SERVERS"),sentinels:i.hosts(
     "SENTINELS")},external:i.has("EXTERNAL_HOST")?{host:i.text("EXTERNAL_HOST"),firstPort:i.port("EXTERNAL_FIRST_PORT"),maxConnections:i.number("EXTERNAL_CONNECTION\
-    S",1)}:void 0}}async function lo(){process.once("SIGTERM",()=>process.exit(0));let i=Rs(process.env),e=await un(i),t=i.isDurable?await ys(po(i),Z("gateway")):void 0,n=()=>[...fn(
+    S",1)}:void 0}}async function lo(){process.once("SIGTERM",()=>process.exit(0));let i=Rs(process.env),e=await un(i),t=i.isDurable?await ys(po(i),Z("gateway")):void 0,n=()=>[...hn(
     e),...t?.metrics()??[]],s=r=>t&&r.path===bt?t.drain().then(()=>({status:200,body:"drained"})):t&&r.path===Rt?Ht(t.hosts()):t&&r.path===St?uo(r,t,()=>t.refused()+
     pn(e)):{status:404,body:"not found"};await Ft({port:mt,host:i.bind,get:{"/livez":()=>Dt(),"/metrics":()=>Wt($t("redis_sentinel_gateway_",n()))},post:s})}function uo({
     response:i},e,t){let n=t(),s=()=>{i.write(`${t()>n?"!":""}${e.fsyncs()?"f":"."}`),n=t()},r=setInterval(s,1e3);e.fsyncEvents.on("change",s),i.once("close",()=>{clearInterval(
     r),e.fsyncEvents.off("change",s)}),s()}function po(i){let{bind:e,runDir:t,dataDir:n,engine:s,maxStaleMs:r,bufferBytes:o,relayConnections:a,tls:c}=i;return{serverSocket:(0,z.join)(
-    t,vt),host:e,ports:{master:6379,read:X,member:ht},accessFile:(0,z.join)(t,yt),termFile:(0,z.join)(t,gt),aofDir:(0,z.join)(n,"redis",Tt),engine:s,maxStaleMs:r,bufferBytes:o,
+    t,vt),host:e,ports:{master:6379,read:X,member:ft},accessFile:(0,z.join)(t,yt),termFile:(0,z.join)(t,gt),aofDir:(0,z.join)(n,"redis",Tt),engine:s,maxStaleMs:r,bufferBytes:o,
     maxConnections:a,tls:c&&ne(c,t)}}lo().catch(i=>{console.error(i.message),process.exit(2)});
 immutable: true
 ---
@@ -2915,10 +2915,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-d1eb4430
+  name: secure-verify-b4ece3f1
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program 6753dc1c, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program bab385e0, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -4019,7 +4019,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-4d52269c
+  name: secure-verify-16951dbe
 data:
   verify.cjs.part2: |
     ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Nn(t,e);this.settleReady(e),this.settleClosed(e)}}};async function Ln(r,e,t=1e3,n){
@@ -4098,7 +4098,8 @@ data:
     n;){let{replicationId:s,offset:i}=$n(await e.info("replication"));if(s===t.replicationId&&i>=t.offset)return;await(0,Qo.setTimeout)($f)}throw new S(`${e.address}\
      did not catch up with the master within ${Ae} ms`)}function er(r,e){return r.ask("EVAL_RO",Uf,"1",e)}var Zo=8379;var ea=8381;var Fn=6381;function ta(r){return r.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:Kf(t("\
-    addr")),field:t}})}function ra({field:r}){return r("flags").includes("U")}var zf="relay";function Kf(r){return r.startsWith("/")?zf:r.replace(/:\d+$|[[\]]/g,"")}var na="backup";var Wn="aUTH";var ia=20;async function aa({settings:r}){let{sentinels:e}=r,t={expected:`port ${6379} for the master and ${Fn} for replicas`,fix:"wait until the rolling update\
+    addr")),field:t}})}function ra({field:r}){return r("flags").includes("U")}var zf="an address behind the relay";function Kf(r){return r.startsWith("/")?zf:r.replace(
+    /:\d+$|[[\]]/g,"")}var na="backup";var Wn="aUTH";var ia=20;async function aa({settings:r}){let{sentinels:e}=r,t={expected:`port ${6379} for the master and ${Fn} for replicas`,fix:"wait until the rolling update\
      to the durable profile has replaced every pod"};return await xe(e,r,t,async n=>{let s=await Zt(n,r.masterName,E);if("kind"in s)throw Te(s,n.address);let i=[...s.
     master.port===6379?[]:[s.master],...s.replicas.filter(({port:o})=>o!==Fn)];return i.length===0?void 0:`${n.address} returns ${v(i.map(k))}`}),`all ${e.length} S\
     entinels send clients to the relay`}async function la({client:r,keys:e,settings:t}){let n=e.toWrite("held");for(let s=0;s<ia;s++){let i=Number((await oa(r)).get(

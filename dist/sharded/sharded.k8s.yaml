@@ -690,7 +690,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-318d496e
+      ConfigMap/shard-a-agent-27dcfab3
       ConfigMap/shard-a-agent-f671afb4
       ConfigMap/shard-a-agent-37b011aa
       ConfigMap/shard-a-config-e60f6b82
@@ -1085,7 +1085,7 @@ spec:
               - configMap:
                   name: shard-a-config-e60f6b82
               - configMap:
-                  name: shard-a-agent-318d496e
+                  name: shard-a-agent-27dcfab3
               - configMap:
                   name: shard-a-agent-f671afb4
               - configMap:
@@ -1998,7 +1998,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-318d496e
+      ConfigMap/shard-b-agent-27dcfab3
       ConfigMap/shard-b-agent-f671afb4
       ConfigMap/shard-b-agent-37b011aa
       ConfigMap/shard-b-config-e60f6b82
@@ -2393,7 +2393,7 @@ spec:
               - configMap:
                   name: shard-b-config-e60f6b82
               - configMap:
-                  name: shard-b-agent-318d496e
+                  name: shard-b-agent-27dcfab3
               - configMap:
                   name: shard-b-agent-f671afb4
               - configMap:
@@ -3306,7 +3306,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-318d496e
+      ConfigMap/shard-c-agent-27dcfab3
       ConfigMap/shard-c-agent-f671afb4
       ConfigMap/shard-c-agent-37b011aa
       ConfigMap/shard-c-config-e60f6b82
@@ -3701,7 +3701,7 @@ spec:
               - configMap:
                   name: shard-c-config-e60f6b82
               - configMap:
-                  name: shard-c-agent-318d496e
+                  name: shard-c-agent-27dcfab3
               - configMap:
                   name: shard-c-agent-f671afb4
               - configMap:

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-a
-  name: shard-a-agent-318d496e
+  name: shard-a-agent-27dcfab3
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 037de40d, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 686ddbb1, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -289,11 +289,11 @@ data:
     "SCHEDULE"),e||=s,await(0,Up.setTimeout)(Wp)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.
     me)?.replyTo(e)}};function Wt(t){return t.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Bd(n("\
-    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var tR="relay";function Bd(t){return t.startsWith("/")?tR:t.replace(/:\d+$|[[\]]/g,"")}
-    function Hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Vp({host:t,field:e}){
-    let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var nR=5;function Hd(t){let e=new Map;for(let n of t){let{
-    host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-n.
-    connections).slice(0,nR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
+    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var tR="an address behind the relay";function Bd(t){return t.startsWith("/")?tR:t.replace(
+    /:\d+$|[[\]]/g,"")}function Hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Vp({
+    host:t,field:e}){let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var nR=5;function Hd(t){let e=new Map;for(let n of t){
+    let{host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-
+    n.connections).slice(0,nR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
     "b")?e("id"):[]})}function dt(t){let e=xe(t),n=r=>Number(e.get(r)??-1);return{master:Vd(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),monitorsReplica:e.
     get("role-reported")==="slave"||void 0}}function xr(t){return K(t)?t.map(e=>Vd(xe(e))):[]}function ct(t){return(K(t)?t.map(xe):[]).map(n=>({...Vd(n),priority:Number(
@@ -2426,10 +2426,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-b
-  name: shard-b-agent-318d496e
+  name: shard-b-agent-27dcfab3
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 037de40d, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 686ddbb1, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -2703,11 +2703,11 @@ data:
     "SCHEDULE"),e||=s,await(0,Up.setTimeout)(Wp)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.
     me)?.replyTo(e)}};function Wt(t){return t.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Bd(n("\
-    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var tR="relay";function Bd(t){return t.startsWith("/")?tR:t.replace(/:\d+$|[[\]]/g,"")}
-    function Hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Vp({host:t,field:e}){
-    let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var nR=5;function Hd(t){let e=new Map;for(let n of t){let{
-    host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-n.
-    connections).slice(0,nR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
+    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var tR="an address behind the relay";function Bd(t){return t.startsWith("/")?tR:t.replace(
+    /:\d+$|[[\]]/g,"")}function Hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Vp({
+    host:t,field:e}){let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var nR=5;function Hd(t){let e=new Map;for(let n of t){
+    let{host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-
+    n.connections).slice(0,nR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
     "b")?e("id"):[]})}function dt(t){let e=xe(t),n=r=>Number(e.get(r)??-1);return{master:Vd(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),monitorsReplica:e.
     get("role-reported")==="slave"||void 0}}function xr(t){return K(t)?t.map(e=>Vd(xe(e))):[]}function ct(t){return(K(t)?t.map(xe):[]).map(n=>({...Vd(n),priority:Number(
@@ -4840,10 +4840,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: shard-c
-  name: shard-c-agent-318d496e
+  name: shard-c-agent-27dcfab3
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 037de40d, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 686ddbb1, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -5117,11 +5117,11 @@ data:
     "SCHEDULE"),e||=s,await(0,Up.setTimeout)(Wp)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.
     me)?.replyTo(e)}};function Wt(t){return t.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Bd(n("\
-    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var tR="relay";function Bd(t){return t.startsWith("/")?tR:t.replace(/:\d+$|[[\]]/g,"")}
-    function Hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Vp({host:t,field:e}){
-    let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var nR=5;function Hd(t){let e=new Map;for(let n of t){let{
-    host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-n.
-    connections).slice(0,nR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
+    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var tR="an address behind the relay";function Bd(t){return t.startsWith("/")?tR:t.replace(
+    /:\d+$|[[\]]/g,"")}function Hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Vp({
+    host:t,field:e}){let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var nR=5;function Hd(t){let e=new Map;for(let n of t){
+    let{host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-
+    n.connections).slice(0,nR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
     "b")?e("id"):[]})}function dt(t){let e=xe(t),n=r=>Number(e.get(r)??-1);return{master:Vd(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),monitorsReplica:e.
     get("role-reported")==="slave"||void 0}}function xr(t){return K(t)?t.map(e=>Vd(xe(e))):[]}function ct(t){return(K(t)?t.map(xe):[]).map(n=>({...Vd(n),priority:Number(

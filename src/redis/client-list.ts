@@ -28,7 +28,7 @@ export function isRelayed({ field }: ListedClient): boolean {
 }
 
 /** The host of the clients on the server's Unix socket. */
-const RELAY_HOST = 'relay';
+const RELAY_HOST = 'an address behind the relay';
 
 /** Returns the IP address in a client's address, such as `[::1]:5000`, or `RELAY_HOST`. */
 export function hostOf(address: string): string {

@@ -76,10 +76,15 @@ function stage(purpose: string, file: string, change = (object: KubeObject) => o
 
 const finding = (cause: string, text: RegExp) => ({ cause, text: expect.stringMatching(text) });
 
-describe('with TLS and users, the first finding of diagnose is', () => {
+describe.each([
+  ['durable', 'an address behind the relay'],
+  ['async', String.raw`[\d.]+ \(pod \S+/load\)`],
+])('in %s, with TLS and users, the first finding of diagnose is', (profile, client) => {
+  const naming = (pattern: string) => new RegExp(pattern.replace('CLIENT', client), 's');
   const { cdkrs, start, findings } = stage(
-    'secured',
-    `memory: 256Mi
+    `secured-${profile}`,
+    `profile: ${profile}
+memory: 256Mi
 tls: { secret: { name: shop-tls } }
 auth:
   secret: { name: shop-auth }
@@ -97,10 +102,10 @@ auth:
 
   it.each<[string, Behaviour, string, RegExp]>([
     ['full memory', 'fillMemory', 'MemoryFull', /OOM.* MiB of .* MiB.*match cart:\*.*`memory`/s],
-    ['KEYS in a loop', 'listAllKeys', 'SlowCommand', /^KEYS blocks.*\/load\).*SCAN/s],
-    ['a slow script', 'runSlowScript', 'SlowCommand', /^EVAL blocks.*\/load\)/s],
-    ['a subscriber that does not read', 'subscribeWithoutReading', 'SlowReader', FROM_APPLICATION],
-    ['a wrong password', 'useWrongPassword', 'Denied', /\/load\) logs in as 'app' with a wrong password/],
+    ['KEYS in a loop', 'listAllKeys', 'SlowCommand', naming('^KEYS blocks.*from CLIENT.*SCAN')],
+    ['a slow script', 'runSlowScript', 'SlowCommand', naming('^EVAL blocks.*from CLIENT')],
+    ['a subscriber that does not read', 'subscribeWithoutReading', 'SlowReader', naming('at CLIENT')],
+    ['a wrong password', 'useWrongPassword', 'Denied', naming("CLIENT logs in as 'app' with a wrong password")],
   ])('%s', async (_, behaviour, cause, text) => {
     await start(behaviour, 'normal');
     expect((await findings())[0]).toEqual(finding(cause, text));

@@ -84,7 +84,7 @@ it('a new cdk8s app deploys a topology and a client, and follows the procedures 
   }
 
   const old = await shell.must(`${example('docs/day-2.md', 'mktemp')}echo "old=$old"`);
-  await shell.until('cdkrs status production', /using the new password/);
+  await shell.until('cdkrs status production', /the old password still works/);
   await shell.must(`${/^old=.*/m.exec(old)}\n${example('docs/day-2.md', 'revoke production')}`, CONFIRMED);
   await visit();
 
