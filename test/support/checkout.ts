@@ -1,18 +1,18 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, symlinkSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import type { KubeObject } from '../../src/cli/shared/kubernetes.js';
 import { MAX_MANIFEST_BYTES } from '../../src/cli/shared/manifest-input.js';
 
 const ROOT = join(import.meta.dirname, '../..');
 
-/** Builds an earlier commit with today's dependencies, in a new folder below `parent`. Returns that folder. */
+/** Builds an earlier commit with its own dependencies, in a new folder below `parent`. Returns that folder. */
 export function buildCommit(commit: string, parent: string): string {
   const cwd = mkdtempSync(join(parent, 'checkout-'));
   const archive = join(cwd, 'source.tar');
   execFileSync('git', ['archive', `--output=${archive}`, commit], { cwd: ROOT });
   execFileSync('tar', ['-xf', archive], { cwd });
-  symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'));
+  execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd });
   execFileSync('npm', ['run', '-s', 'build'], { cwd });
   return cwd;
 }

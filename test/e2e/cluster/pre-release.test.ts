@@ -1,5 +1,6 @@
 // @module-tag long
 // Follows "Upgrade from a pre-release build" in CHANGELOG.md.
+import { execSync } from 'node:child_process';
 import { beforeAll, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { clientLabels } from '../../../src/contract/names.js';
@@ -7,6 +8,7 @@ import { example } from '../../repository/docs/support/examples.js';
 import { buildCommit } from '../../support/checkout.js';
 import { inPod, startRedis, workspace } from './examples/support.js';
 import { resultsFolder } from './support/environment.js';
+import { provideImages } from './support/images.js';
 
 const PRE_RELEASE = 'cbd060ea933b2ca519a56b3d529d823d44c631f5';
 const USERS = { generated: {}, users: [{ name: 'shop', keys: ['shop:*'] }] };
@@ -16,8 +18,13 @@ const FOR_FILES = { 'npx cdk8s synth': 'cdkrs synth', 'dist/': 'dist/production'
 
 let oldCli: string;
 
-beforeAll(() => {
+beforeAll(async () => {
   oldCli = `node ${buildCommit(PRE_RELEASE, resultsFolder())}/build/main.js`;
+  const manifests = execSync(`${oldCli} synth - --stdout`, {
+    input: stringify({ ...TOPOLOGY, name: 'old' }),
+    maxBuffer: 2 ** 26,
+  });
+  await provideImages(String(manifests).match(/(?<=image: )\S+/g) ?? []);
 });
 
 /** Deploys a topology with the pre-release, and an application that keeps the password from its start. */
