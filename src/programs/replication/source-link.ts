@@ -48,6 +48,7 @@ export class SourceLink {
   private readonly socket: Socket;
   private readonly chunks: AsyncIterator<Buffer>;
   private unread: Buffer = Buffer.alloc(0);
+  private failure?: string;
   private acknowledged = 0;
   private ackTimer?: NodeJS.Timeout;
 
@@ -195,11 +196,18 @@ export class SourceLink {
       return unread;
     }
     const timer = setTimeout(() => this.socket.destroy(new Error(`no data for ${timeoutMs / 1000} s`)), timeoutMs);
-    const next = await this.chunks
-      .next()
-      .catch((error: Error) => Promise.reject(new Error(`${this.name}: ${describe(outcomeOfError(error, timeoutMs))}`)))
-      .finally(() => clearTimeout(timer));
-    if (next.done) throw new Error(`${this.name} closed the replication link`);
-    return next.value;
+    try {
+      const next = await this.chunks.next();
+      if (!next.done) return next.value;
+    } catch (error) {
+      this.failure ??= `${this.name}: ${describe(outcomeOfError(error as Error, timeoutMs))}`;
+    } finally {
+      clearTimeout(timer);
+    }
+    // Redis 8 sends such a dump from a child process, which makes the parent's last TLS record invalid. The end of the dump
+    // may still be buffered at that error.
+    const buffered: Buffer | null = this.options.dumpOnly ? this.socket.read() : null;
+    if (buffered) return buffered;
+    throw new Error(this.failure ?? `${this.name} closed the replication link`);
   }
 }
