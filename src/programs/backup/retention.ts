@@ -23,7 +23,7 @@ const PERIODS = {
 
 export interface RetentionPlan {
   readonly remove: readonly Backup[];
-  /** The newest `policy.last` backups. All archived writes since the oldest of these backups are kept. */
+  /** The newest `policy.last` backups, or all if there are fewer. All archived writes since the oldest of these backups are kept. */
   readonly recent: readonly Backup[];
   readonly collapses: readonly Collapse[];
 }
@@ -43,7 +43,8 @@ export function planRetention(
   // Backups with a later sequence number or time than the one just taken are neither counted nor deleted.
   const past = sorted.filter((one) => newestFirst(taken, one) <= 0 && one.time <= taken.time);
   const counted = past.filter((one) => !one.forArchive && !hasFailedTest(one));
-  const recent = counted.slice(0, policy.last);
+  // Until there are enough, the recovery window starts at the archiver's backup.
+  const recent = counted.length < policy.last ? past : counted.slice(0, policy.last);
   const oldestRecent = recent.at(-1) ?? taken;
   // A collapse is a sudden drop in the amount of data. If the last backup before a collapse failed its restore test, an
   // earlier backup is needed too.

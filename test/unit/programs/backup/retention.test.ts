@@ -61,3 +61,11 @@ test('a backup from the future neither counts nor is deleted', () => {
     '2026-12-04',
   ]);
 });
+
+test.each<[string, number, Partial<Backup>[], number[]]>([
+  ['stays after the first manual backup', 14, [{ forArchive: true }, {}], [1, 2]],
+  ['stays with the one after a gap', 3, [{ forArchive: true }, { forArchive: true }, {}, {}], [1, 2, 3, 4]],
+  ['goes once there are `keep` other backups', 2, [{ forArchive: true }, {}, {}], [2, 3]],
+])("the archiver's first backup, which starts the recovery window, %s", (_, last, fields, expected) => {
+  expect(days(kept({ last }, daily(...fields)))).toEqual(expected);
+});
