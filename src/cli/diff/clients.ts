@@ -196,6 +196,9 @@ function userChange({ before, after }: DiffSides): string | RuleFinding {
   const message = [
     ...(removed.length > 0 ? [`Applications can no longer log in as ${removed.join(', ')}`] : []),
     ...(added.length > 0 ? [`Applications can log in as ${added.join(', ')}`] : []),
+    ...(old.length === 1 && now.length > 1
+      ? ['The client ConfigMap loses REDIS_USERNAME, so applications that read it must set that variable themselves']
+      : []),
   ].join('. ');
   return withNewUsers(message || 'The passwords of the ACL users come from different Secrets or keys', added, after);
 }

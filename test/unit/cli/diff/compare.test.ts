@@ -185,3 +185,14 @@ test("the proxies' changes do not include the servers' configuration", () => {
   expect(changesIn('server')).toContain('redis.conf (hz)');
   expect(changesIn('proxy')).toMatch(/pods: other fields of the pod template$/);
 });
+
+test.each([
+  [['a'], ['a', 'b'], true],
+  [['a'], ['b'], false],
+  [['a', 'b'], ['a', 'b', 'c'], false],
+])('a change of the users from %s to %s reports whether the client ConfigMap loses its user', (from, to, loses) => {
+  const file = (names: string[]) =>
+    `auth: { generated: {}, users: [${names.map((name) => `{ name: ${name}, keys: [${name}] }`)}] }`;
+  const messages = changed(file(from), file(to)).findings.map(({ message }) => message);
+  expect(messages.join().includes('REDIS_USERNAME')).toBe(loses);
+});
