@@ -46,7 +46,7 @@ export const PROMISES = [
   {
     promise: 'The data survives a full outage',
     file: 'test/integration/topology/full-outage.test.ts',
-    name: 'restores the last master and all data',
+    name: 'restores all data after a full outage',
   },
   {
     promise: 'An uncertain election waits for a manual promotion',

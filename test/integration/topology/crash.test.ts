@@ -70,7 +70,8 @@ it.for([
       'the election does not wait',
     );
     rehearsal.start([other]);
-    expect(await rehearsal.healthy()).toBe(heir);
+    // In `durable`, the other server's copy is as good as the last master's.
+    expect(profile === 'ASYNC' ? [heir] : [heir, other]).toContain(await rehearsal.healthy());
     expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
   },
 );

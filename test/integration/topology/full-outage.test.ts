@@ -10,19 +10,33 @@ import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 import { untilServed, valuesOf, writeTo } from './support/values.js';
 
-it('restores the last master and all data after a full outage, even if a replica has lost its volume', {
-  tags: 'quick',
-}, async () => {
-  const { rehearsal, master } = await moved(Profile.DURABLE);
+it('restores all data after a full outage, even if a replica has lost its volume', { tags: 'quick' }, async () => {
+  const { rehearsal } = await moved(Profile.DURABLE);
   await crashAll(rehearsal);
   rehearsal.start();
-  expect(await rehearsal.healthy()).toBe(master);
+  // Any server can become master, because two copies prove that they have every write.
+  const master = await rehearsal.healthy();
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
   await crashAll(rehearsal);
-  expect(master).not.toBe('cache-0');
-  rehearsal.loseVolume('cache-0');
+  const emptied = rehearsal.servers.find((pod) => pod !== master) as string;
+  rehearsal.loseVolume(emptied);
   rehearsal.start();
-  expect(await rehearsal.healthy()).toBe(master);
+  expect(await rehearsal.healthy()).not.toBe(emptied);
+  expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
+});
+
+it.for([
+  ['DURABLE', 'elects a replica'],
+  ['ASYNC', 'waits for it'],
+] as const)('if the last master returns late from a full outage, %s %s', { tags: 'long' }, async ([profile]) => {
+  const { rehearsal, master } = await moved(Profile[profile]);
+  const replicas = rehearsal.servers.filter((pod) => pod !== master);
+  await crashAll(rehearsal);
+  rehearsal.start(replicas);
+  const heir = profile === 'DURABLE' ? await rehearsal.masterOtherThan(master) : undefined;
+  if (!heir) await untilLogged(rehearsal, 'is not back', replicas);
+  rehearsal.start([master]);
+  expect(await rehearsal.healthy()).toBe(heir ?? master);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
