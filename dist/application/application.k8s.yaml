@@ -696,9 +696,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-27dcfab3
-      ConfigMap/application-agent-f671afb4
-      ConfigMap/application-agent-37b011aa
+      ConfigMap/application-agent-be58ecca
+      ConfigMap/application-agent-74ca8d94
+      ConfigMap/application-agent-e5d07751
       ConfigMap/application-config-2634f80a
       ConfigMap/application-gateway-6973dac8
       ConfigMap/application-internal-auth-8e729965
@@ -1169,11 +1169,11 @@ spec:
               - configMap:
                   name: application-config-2634f80a
               - configMap:
-                  name: application-agent-27dcfab3
+                  name: application-agent-be58ecca
               - configMap:
-                  name: application-agent-f671afb4
+                  name: application-agent-74ca8d94
               - configMap:
-                  name: application-agent-37b011aa
+                  name: application-agent-e5d07751
               - configMap:
                   name: application-gateway-6973dac8
         - name: internal-auth

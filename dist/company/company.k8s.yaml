@@ -865,9 +865,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-27dcfab3
-      ConfigMap/company-agent-f671afb4
-      ConfigMap/company-agent-37b011aa
+      ConfigMap/company-agent-be58ecca
+      ConfigMap/company-agent-74ca8d94
+      ConfigMap/company-agent-e5d07751
       ConfigMap/company-auth-8e729965
       ConfigMap/company-config-2634f80a
       ConfigMap/company-gateway-6973dac8
@@ -876,7 +876,7 @@ metadata:
       ConfigMap/company-verify-16951dbe
       Job.batch/company-auth-1d4f010f
       Job.batch/company-internal-auth-59f08cd8
-      Job.batch/company-verify-9a454fde
+      Job.batch/company-verify-0d8d437c
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1373,11 +1373,11 @@ spec:
               - configMap:
                   name: company-config-2634f80a
               - configMap:
-                  name: company-agent-27dcfab3
+                  name: company-agent-be58ecca
               - configMap:
-                  name: company-agent-f671afb4
+                  name: company-agent-74ca8d94
               - configMap:
-                  name: company-agent-37b011aa
+                  name: company-agent-e5d07751
               - configMap:
                   name: company-gateway-6973dac8
         - name: internal-auth
@@ -1692,7 +1692,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-9a454fde
+  name: company-verify-0d8d437c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1705,7 +1705,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-843e74fd
+        cdk8s-redis-sentinel/verifies: company-b951f41b
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -715,16 +715,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-27dcfab3
-      ConfigMap/development-agent-f671afb4
-      ConfigMap/development-agent-37b011aa
+      ConfigMap/development-agent-be58ecca
+      ConfigMap/development-agent-74ca8d94
+      ConfigMap/development-agent-e5d07751
       ConfigMap/development-config-a4aa17c0
       ConfigMap/development-gateway-6973dac8
       ConfigMap/development-internal-auth-8e729965
       ConfigMap/development-verify-b4ece3f1
       ConfigMap/development-verify-16951dbe
       Job.batch/development-internal-auth-ccaaf48b
-      Job.batch/development-verify-a194cb99
+      Job.batch/development-verify-310ea116
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1193,11 +1193,11 @@ spec:
               - configMap:
                   name: development-config-a4aa17c0
               - configMap:
-                  name: development-agent-27dcfab3
+                  name: development-agent-be58ecca
               - configMap:
-                  name: development-agent-f671afb4
+                  name: development-agent-74ca8d94
               - configMap:
-                  name: development-agent-37b011aa
+                  name: development-agent-e5d07751
               - configMap:
                   name: development-gateway-6973dac8
         - name: internal-auth
@@ -1504,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-a194cb99
+  name: development-verify-310ea116
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1517,7 +1517,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-7302f2c5
+        cdk8s-redis-sentinel/verifies: development-c6f7c790
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-agent-27dcfab3
+  name: development-agent-be58ecca
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 686ddbb1, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program f71ab316, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -44,8 +44,9 @@ data:
     e.epoch&&t.offset===e.offset;return rn(t,e)>=0&&(n||!e.hasGap)}function ob({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
     offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function Mu(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
     t}function Ou(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&gr(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
-    xu(r,o.file))}function Fs(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:e.file?
-    t.file!==void 0&&rn(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function rn(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var ib=3;function $s({term:t,position:e}){if(e.epoch===0)return[];let n=Iu(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,ib)}function ku({
+    xu(r,o.file))}function Fs(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:!(e.wasMaster&&e.file&&t.epoch>0&&t.maxEpoch>e.maxEpoch)&&
+    (t.epoch!==e.epoch||t.wasMaster!==e.wasMaster)?!1:e.file?t.file!==void 0&&rn(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function rn(t,e){return t.
+    epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var ib=3;function $s({term:t,position:e}){if(e.epoch===0)return[];let n=Iu(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,ib)}function ku({
     term:t,position:e},n,r){let s=[e,...r].find(o=>o.wasMaster&&o.stream&&o.epoch===n-1);return t.isWritable&&t.epoch===s?.epoch&&gr(e,s)?Pu(t):void 0}function Ws(t,e){
     let{term:n,position:r,neededOffset:s=1/0}=t;if(!ab(n,e))return!1;if(e.epoch===n.epoch)return ub(n,e);if((e.forcedIn??0)>n.epoch)return!1;let o=Iu(r,r.maxEpoch),
     i=e.ancestry?.find(({epoch:d})=>d===o.epoch),a=db(t,o,e);return i?cb(t,i)?!1:a&&o.offset===void 0||i.isLive&&Number(i.offset)>=s?!0:!a&&lb(t,i)?!1:pb(i,o):a}function ab(t,e){
@@ -150,8 +151,8 @@ data:
     for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function Td(t){return[...eo(t).values()].
     reduce((e,n)=>e+n,0)}function ap(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var jp=require("node:crypto"),$p=require("node:path");var vp=require("node:crypto"),wp=require("node:fs"),Dd=require("node:path");var dp=require("node:crypto"),_d="cli:admin",to=["agent","replication","sentinel","exporter","mover","gateway","diagnostics",_d],cp="backup",lp="verification";function ue(t,e){
     return(0,dp.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function pe(t,e){return{user:t,password:ue(e,t)}}var no="cdk8s-redis-\
-    sentinel:",ro="aUTH";var hp=require("node:crypto"),yp=require("node:fs"),gp=require("node:path");var Tb="/etc/redis-sentinel/internal-auth",bT=`${Tb}/password`,_b="/etc/redis-sentinel/auth",RT=`${_b}/password`,Nb="/etc/redis-sentinel/sentinel-auth",ET=`${Nb}\
-    /password`;var up="passwords",Nd="/etc/redis-sentinel/program",AT=`${Nd}/backup.cjs`,xT=`${Nd}/mover.cjs`,MT=`${Nd}/bridge.cjs`;var so="/data";var pp="certificate",Cb="/run/redis-sentinel-exporter",OT=`${Cb}/passwords.json`,fp="sentinel.sock";function _e(t){let e;try{e=(0,yp.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
+    sentinel:",ro="aUTH";var hp=require("node:crypto"),yp=require("node:fs"),gp=require("node:path");var Tb="/etc/redis-sentinel/internal-auth",RT=`${Tb}/password`,_b="/etc/redis-sentinel/auth",ET=`${_b}/password`,Nb="/etc/redis-sentinel/sentinel-auth",AT=`${Nb}\
+    /password`;var up="passwords",Nd="/etc/redis-sentinel/program",xT=`${Nd}/backup.cjs`,MT=`${Nd}/mover.cjs`,OT=`${Nd}/bridge.cjs`;var so="/data";var pp="certificate",Cb="/run/redis-sentinel-exporter",kT=`${Cb}/passwords.json`,fp="sentinel.sock";function _e(t){let e;try{e=(0,yp.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
     {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var Ft=class t{constructor(e,n){this.path=
@@ -350,7 +351,7 @@ data:
     void 0:t.isSetAside===!0}function Je(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=lR(t);if(!lt(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
     bytes:e.offset||void 0;return{file:o,received:t.data.received,estimate:o?void 0:i,isSnapshot:t.data.isSnapshot,isOutdated:n,isSynced:t.plan.syncsWrites,confirmsFromDisk:t.
     plan.isDurable,repair:r,isUnreadable:s}}function Eo({offset:t}){return t>1}function Qe(t){let e=E(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===void 0&&
-    e.hasStoppedAof===!0}function Ao(t){return`${t.server.run}/${E(t)?.fileWrites??0}`}var nc=require("node:fs"),pf=require("node:fs/promises"),Dr=require("node:path"),rc=require("node:timers/promises"),ff=require("node:zlib");var tf="redis-sentinel:",ut=`${tf}agent:mark`,G_=`${tf}agent:confirm`;var xo=Buffer.from(`*3\r
+    e.hasStoppedAof===!0}function Ao(t){return`${t.server.run}/${E(t)?.fileWrites??0}`}var nc=require("node:fs"),pf=require("node:fs/promises"),Dr=require("node:path"),rc=require("node:timers/promises"),ff=require("node:zlib");var tf="redis-sentinel:",ut=`${tf}agent:mark`,Y_=`${tf}agent:confirm`;var xo=Buffer.from(`*3\r
     $3\r
     SET\r
     $${ut.length}\r
@@ -429,7 +430,7 @@ data:
     done)throw new G("a value is truncated");return r.value}function vf(t){let e=MR[t];if(e===void 0)throw new G(`unknown string encoding ${-1-t}`);return e}var OR=88;
     function kR(t,e){if(e<0||e>OR*t.length)throw new G("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
     if(o<32){for(let d=o+1;d>0;d--)n[s++]=t[r++];continue}let i=o>>5;i===7&&(i+=t[r++]);let a=s-((o&31)<<8)-t[r++]-1;if(a<0)throw new G("a compressed string has an \
-    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new G("a compressed string has an invalid length");return n}var iN=64*
+    invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new G("a compressed string has an invalid length");return n}var aN=64*
     1024;function sc(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Tr))?.[1]);if(!(e>0))throw new G("the file is not an RDB file");return e}function*bf(t,e){
     for(sc(yield*t.take(Tr));(yield*t.byte())===te.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var $r=512;function oc(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=PR(t),[s,o,i]=["redi\
     s-ver","valkey-ver","repl-offset"].map(d=>r.get(d)),a=o||s?bo(s??"",o):void 0;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0,replicationId:r.
@@ -1092,7 +1093,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-agent-f671afb4
+  name: development-agent-74ca8d94
 data:
   agent.cjs.part2: |
     let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,ls.join)(e,"sentinel","sentinel.conf"),i=this.context.observed.sentinels.get(this.context.
@@ -1280,55 +1281,56 @@ data:
     reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[C(t,o),C(t,e.oldMaster)];return{...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",
     {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function pM(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=R=>rg(t,e,n,
     R,r.nextNumber),l=R=>h({failover:{...e,attempt:void 0}},R),u=ng(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
-    no master`,u),again:100}),a.epoch===0){let R=yM(t,e.sealedSince);return R?c(R):l("waiting for server 0 to start the new topology")}if(a.isWritable!==x(t))return c(
+    no master`,u),again:100}),a.epoch===0){let R=gM(t,e.sealedSince);return R?c(R):l("waiting for server 0 to start the new topology")}if(a.isWritable!==x(t))return c(
     {reason:"phase-changed",afterMs:ul});let p=d?.master===s.ordinal?i:L(t,d?.master);if(p?.isPreparing){let R=`server ${p.ordinal} has been elected, and is startin\
-    g`,O=hM(t,n,p,e.sealedSince);return O?{...c(O),why:R}:l(R)}if(s.isDurable&&!vr(o))return l("writing the promise to the volume");let f=[i,...Y(t)],m=e.election?.
+    g`,O=yM(t,n,p,e.sealedSince);return O?{...c(O),why:R}:l(R)}if(s.isDurable&&!vr(o))return l("writing the promise to the volume");let f=[i,...Y(t)],m=e.election?.
     epoch===a.epoch&&!d?e.election:void 0,{suspects:y}=a,S={own:i,suspects:y,preferred:m?.preferred,prompt:m?.prompt,since:e.sealedSince},w=m!==void 0&&fM(t,i,m);if(m&&
-    a.coordinator===t.agentId&&w){let R=ua(t,{...S,promises:Hs(a,f)});if("choice"in R)return gM(t,e,m,R)}let A=ua(t,{...S,promises:tg(t,n)});if("waitsFor"in A&&!d&&
-    !mM(o))return l(A.waitsFor);let b=m!==void 0&&!w||vn(t)&&!d&&!m;return c({reason:m?.reason??"election-stalled",suspects:y,isOwn:b,afterMs:b?0:ul})}function fM(t,e,{
-    votedAt:n,isRaised:r}){let{plan:s,realNow:o}=t;return!(!s.isDurable&&o-(n??o)>=iM)&&(r||!sg(t,e))}function mM({ballot:t,peers:e}){return t.coordinator===""&&e.some(
-    n=>n.ballot.epoch<t.epoch)}function tg(t,{member:e,own:n}){let r={...e.ballot,sizes:og(t,n)};return[n,...Y(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,
-    ballot:r}]:[])}function hM(t,e,n,r){let{ballot:s,choice:o}=e.member;if(t.now-r<Qy||o?.isForced||!s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??
-    [],n.ordinal])],d=tg(t,e),c=ua(t,{own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&d.find(({ordinal:p})=>p===c.choice.master);if(!l||a.includes(l.ordinal)||
-    !l.canServe||se(l))return;let{server:u}=n;return u==="loading"||u==="stopped"&&!se(n)&&!n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:Jy[u]}:{reason:"\
-    winner-not-ready",suspects:a,afterMs:Jy.running}}function yM(t,e){let{plan:n,now:r}=t,s=N(t).some(({server:o})=>o==="recovering")?ul:0;return n.ordinal===0||vn(
-    t)?{reason:"first-start",isOwn:!0,afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?{reason:"first-start"}:void 0}function ng(t,e=!1){return e||t>=dM?aM:{}}
-    function gM(t,e,{epoch:n,suspects:r,openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.master)&&t.now-s<oM)return h({failover:e},`waiting for an alternative t\
-    o server ${o.master}`);let a={to:C(t,o.master),epoch:n,loss:i?void 0:"writes-only-on-unavailable-servers"},d=[g("candidate-chosen",{...a,reason:o.isForced?"manu\
-    al-promotion":"most-up-to-date"})];return{...h({failover:{...e,attempt:void 0},choice:o},"a master is chosen"),log:d}}function rg(t,e,{member:n,own:r},s,o){let{
-    now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,u=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{reason:a,after:c,since:i},p=(O,X)=>({...h({failover:{
-    ...e,attempt:u}},O,X),again:50}),f=bM(t,n,r,s,u.since);if(f)return u={...u,votes:void 0},p(f,ng(i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="\
-    running")&&sg(t,r)?SM(t):void 0,S=Math.max(c+1,y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),x(t)&&c>=1&&u.votes?.outcome!=="won"){let O=wM(t,u,S,o);if(u=O.memory,
-    u.votes?.outcome!=="won"||s.isHeld)return{...O,memory:{failover:{...e,attempt:u}}}}let w=u.votes?.epoch??S;if(a==="sentinels-report-wrong-master")return vM(t,e,
-    u,w);if(s.isHeld)return p("waiting for a replica to catch up");let A={epoch:w,coordinator:t.agentId,isWritable:x(t),sizes:og(t,r),suspects:s.suspects},b={epoch:w,
-    reason:a,preferred:d,suspects:s.suspects,openedAt:i,oldMaster:n.record.term.master,since:u.since,votedAt:u.votedAt,isRaised:u.isRaised},R=[g("election-started",
-    {epoch:w,reason:a})];return{...h({failover:{...e,attempt:void 0,election:b},ballot:A},"a ballot is open"),log:R}}function sg(t,e){let{plan:n}=t,r=[e,...N(t)].map(
-    ({term:i})=>i);if(r.length>=n.servers.length||e.ballot.epoch<1)return!1;let s=r.filter(({master:i})=>i!==void 0).length,o=n.hasSentinel||s<r.length;return vn(t)||
-    n.persistent&&o&&s>0&&s<T(n.servers.length)}function SM({realNow:t,wallClockOffset:e=0}){return Math.floor((t+e)/1e3)}function vM({plan:t,now:e},n,{reason:r,after:s},o){
-    let i={reason:r,after:s,since:e+Zy};return{...h({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],
-    log:[g("election-started",{epoch:o,reason:r})]}}function wM(t,e,n,r){let{now:s,realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(
-    e,`${d}`),again:50};let c=Dy(t,a,r),{epoch:l,outcome:u}=c.memory;if(u==="failed"){let m=s+Zy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.
-    why},again:50}}let p=u==="outvoted"?{epoch:l,since:s}:c.memory,f=c.orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.
-    again??1}}function bM(t,{record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.term,{reason:d,afterMs:c=0}=r,l=N(t).filter(({server:w})=>w!=="recovering");if(i-s<c+
-    RM(n,l,r))return"an election is about to start";if(vn(t))return;let u=[n,...l].map(({ordinal:w})=>w),p=[...o.servers.keys()].filter(w=>!u.includes(w)),f=o.isDurable||
-    !x(t)||d==="sentinels-report-wrong-master";if(f&&!Re(u,o.servers.length))return`an election needs a majority of the agents. Waiting for ${ae(p)}`;if(f)return;let m=n.
-    ballot.coordinator===""&&a===o.ordinal;if(EM(t,m?e.term.epoch:n.ballot.epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="maste\
-    r-down")||i-s>=o.downAfter+o.failoverTimeout)return;let S=p.filter(w=>{let A=t.servers.get(o.servers[w]);if(w===a||!A)return!1;if(Z(A,i))return!Re(u,o.servers.length);
-    let b=P(A,s);return b?b.priority!==0:A.askedAt<s});return S.length>0?`leaving the failover to the Sentinels, because ${ae(S)} has no agent`:void 0}function RM(t,e,{
-    reason:n,isOwn:r}){if(se(t)&&n!=="switchover")return zy*(e.length+t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-no\
-    t-ready",i=({ordinal:a})=>a===t.term.master&&!o?s:a<t.ordinal;return r?0:zy*e.filter(a=>i(a)&&!se(a)).length}function EM(t,e,n){let r=D(t,n),s=t.servers.get(r.master??
-    "");return r.epoch<=e||!s?!1:Z(s,t.now)?ia(t,r.master,n):s.askedAt<n||s.contact==="answered"&&s.info?.role==="master"}function og(t,e){let n=[e,...N(t)].filter(
-    ({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].filter(o=>Re(r,o));return s.length>0?s:[e.size]}var AM=3e4,xM=5e3;function pl(t,e){let{plan:n}=t,r=N(t).filter(se).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&!r.includes(i)))
-    return{reason:"NoReplica",message:"No replica with a working disk is connected to the master."};if(!MM(t))return{reason:"TooFewSentinels",message:"Too few Senti\
-    nels outside the master's pod reply."};let s=T(n.servers.length);return!n.isDurable||OM(t)>=s?void 0:{reason:"TooFewAgents",message:`An election needs the agent\
-    s of ${s} replicas with working disks, connected to each other on port ${qs}.`}}function MM({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>_(e.get(o),n-
-    me)),s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=T(t.sentinels.length)}function OM(t){let e=N(t).filter(r=>r.server!=="rec\
+    a.coordinator===t.agentId&&w){let R=ua(t,{...S,promises:Hs(a,f)});if("choice"in R)return SM(t,e,m,R)}let A=ua(t,{...S,promises:tg(t,n)});if("waitsFor"in A&&mM(o,
+    p)&&!hM(o))return l(A.waitsFor);let b=m!==void 0&&!w||vn(t)&&!d&&!m;return c({reason:m?.reason??"election-stalled",suspects:y,isOwn:b,afterMs:b?0:ul})}function fM(t,e,{
+    votedAt:n,isRaised:r}){let{plan:s,realNow:o}=t;return!(!s.isDurable&&o-(n??o)>=iM)&&(r||!sg(t,e))}function mM({ballot:t,choice:e},n){return!e||n!==void 0&&n.term.
+    epoch<t.epoch}function hM({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}function tg(t,{member:e,own:n}){let r={...e.ballot,sizes:og(
+    t,n)};return[n,...Y(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function yM(t,e,n,r){let{ballot:s,choice:o}=e.member;if(t.now-r<Qy||o?.isForced||
+    !s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=tg(t,e),c=ua(t,{own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&
+    d.find(({ordinal:p})=>p===c.choice.master);if(!l||a.includes(l.ordinal)||!l.canServe||se(l))return;let{server:u}=n;return u==="loading"||u==="stopped"&&!se(n)&&
+    !n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:Jy[u]}:{reason:"winner-not-ready",suspects:a,afterMs:Jy.running}}function gM(t,e){let{plan:n,now:r}=t,
+    s=N(t).some(({server:o})=>o==="recovering")?ul:0;return n.ordinal===0||vn(t)?{reason:"first-start",isOwn:!0,afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?
+    {reason:"first-start"}:void 0}function ng(t,e=!1){return e||t>=dM?aM:{}}function SM(t,e,{epoch:n,suspects:r,openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.
+    master)&&t.now-s<oM)return h({failover:e},`waiting for an alternative to server ${o.master}`);let a={to:C(t,o.master),epoch:n,loss:i?void 0:"writes-only-on-unav\
+    ailable-servers"},d=[g("candidate-chosen",{...a,reason:o.isForced?"manual-promotion":"most-up-to-date"})];return{...h({failover:{...e,attempt:void 0},choice:o},
+    "a master is chosen"),log:d}}function rg(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,u=e.attempt?.after===c&&e.attempt.reason===
+    a?e.attempt:{reason:a,after:c,since:i},p=(O,X)=>({...h({failover:{...e,attempt:u}},O,X),again:50}),f=RM(t,n,r,s,u.since);if(f)return u={...u,votes:void 0},p(f,ng(
+    i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&sg(t,r)?vM(t):void 0,S=Math.max(c+1,y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),
+    x(t)&&c>=1&&u.votes?.outcome!=="won"){let O=bM(t,u,S,o);if(u=O.memory,u.votes?.outcome!=="won"||s.isHeld)return{...O,memory:{failover:{...e,attempt:u}}}}let w=u.
+    votes?.epoch??S;if(a==="sentinels-report-wrong-master")return wM(t,e,u,w);if(s.isHeld)return p("waiting for a replica to catch up");let A={epoch:w,coordinator:t.
+    agentId,isWritable:x(t),sizes:og(t,r),suspects:s.suspects},b={epoch:w,reason:a,preferred:d,suspects:s.suspects,openedAt:i,oldMaster:n.record.term.master,since:u.
+    since,votedAt:u.votedAt,isRaised:u.isRaised},R=[g("election-started",{epoch:w,reason:a})];return{...h({failover:{...e,attempt:void 0,election:b},ballot:A},"a ba\
+    llot is open"),log:R}}function sg(t,e){let{plan:n}=t,r=[e,...N(t)].map(({term:i})=>i);if(r.length>=n.servers.length||e.ballot.epoch<1)return!1;let s=r.filter(({
+    master:i})=>i!==void 0).length,o=n.hasSentinel||s<r.length;return vn(t)||n.persistent&&o&&s>0&&s<T(n.servers.length)}function vM({realNow:t,wallClockOffset:e=0}){
+    return Math.floor((t+e)/1e3)}function wM({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+Zy};return{...h({failover:{...n,attempt:i}},"cor\
+    recting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,reason:r})]}}function bM(t,e,n,r){let{now:s,
+    realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=Dy(t,a,r),{epoch:l,outcome:u}=c.memory;if(u==="fa\
+    iled"){let m=s+Zy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.why},again:50}}let p=u==="outvoted"?{epoch:l,since:s}:c.memory,f=c.
+    orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function RM(t,{record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.
+    term,{reason:d,afterMs:c=0}=r,l=N(t).filter(({server:w})=>w!=="recovering");if(i-s<c+EM(n,l,r))return"an election is about to start";if(vn(t))return;let u=[n,...l].
+    map(({ordinal:w})=>w),p=[...o.servers.keys()].filter(w=>!u.includes(w)),f=o.isDurable||!x(t)||d==="sentinels-report-wrong-master";if(f&&!Re(u,o.servers.length))
+    return`an election needs a majority of the agents. Waiting for ${ae(p)}`;if(f)return;let m=n.ballot.coordinator===""&&a===o.ordinal;if(AM(t,m?e.term.epoch:n.ballot.
+    epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+o.failoverTimeout)return;let S=p.filter(w=>{
+    let A=t.servers.get(o.servers[w]);if(w===a||!A)return!1;if(Z(A,i))return!Re(u,o.servers.length);let b=P(A,s);return b?b.priority!==0:A.askedAt<s});return S.length>
+    0?`leaving the failover to the Sentinels, because ${ae(S)} has no agent`:void 0}function EM(t,e,{reason:n,isOwn:r}){if(se(t)&&n!=="switchover")return zy*(e.length+
+    t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-not-ready",i=({ordinal:a})=>a===t.term.master&&!o?s:a<t.ordinal;return r?
+    0:zy*e.filter(a=>i(a)&&!se(a)).length}function AM(t,e,n){let r=D(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s?!1:Z(s,t.now)?ia(t,r.master,n):s.askedAt<
+    n||s.contact==="answered"&&s.info?.role==="master"}function og(t,e){let n=[e,...N(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(
+    n.map(({size:o})=>o))].filter(o=>Re(r,o));return s.length>0?s:[e.size]}var xM=3e4,MM=5e3;function pl(t,e){let{plan:n}=t,r=N(t).filter(se).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&!r.includes(i)))
+    return{reason:"NoReplica",message:"No replica with a working disk is connected to the master."};if(!OM(t))return{reason:"TooFewSentinels",message:"Too few Senti\
+    nels outside the master's pod reply."};let s=T(n.servers.length);return!n.isDurable||kM(t)>=s?void 0:{reason:"TooFewAgents",message:`An election needs the agent\
+    s of ${s} replicas with working disks, connected to each other on port ${qs}.`}}function OM({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>_(e.get(o),n-
+    me)),s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=T(t.sentinels.length)}function kM(t){let e=N(t).filter(r=>r.server!=="rec\
     overing"&&!se(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function ig(t,{replicas:e}){
     let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!L(t,r));return n.length>0?ae(n.map(({ordinal:r})=>r).sort()):void 0}function ag(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
-    since:o=r}=e;if(E(t)?.role!=="master")return kM;if(r-s<xM)return h(e,"checked recently");let i=pl(t,n);if(!i){let u=e.isLogged?[g("failover-possible")]:[];return{
-    ...h({checkedAt:r},"a failover is possible"),log:u}}let{reason:a,message:d}=i,c=r-o>=AM,l=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...h(
-    {checkedAt:r,since:o,isLogged:c},d),log:l}}var kM=h({},"not master");var PM=2e3,IM={own:0,servers:0};function An({observed:t,nextNumber:e},n){let r=e();return{...mt({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
-    r)]}}function et({observed:t,receivedAt:e},n,r){return t.now-e<PM?mt({},r):U(n,r)}function mt(t,e){return{memory:t,orders:[],needs:IM,why:e,again:20}}function U({
+    since:o=r}=e;if(E(t)?.role!=="master")return PM;if(r-s<MM)return h(e,"checked recently");let i=pl(t,n);if(!i){let u=e.isLogged?[g("failover-possible")]:[];return{
+    ...h({checkedAt:r},"a failover is possible"),log:u}}let{reason:a,message:d}=i,c=r-o>=xM,l=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...h(
+    {checkedAt:r,since:o,isLogged:c},d),log:l}}var PM=h({},"not master");var IM=2e3,TM={own:0,servers:0};function An({observed:t,nextNumber:e},n){let r=e();return{...mt({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    r)]}}function et({observed:t,receivedAt:e},n,r){return t.now-e<IM?mt({},r):U(n,r)}function mt(t,e){return{memory:t,orders:[],needs:TM,why:e,again:20}}function U({
     order:t},e){let n=[e?g("order-refused",{order:t},e):g("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
     one",log:n}}var we={agents:2e3};function xn({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function Kt({plan:t},e){return e?.
     role==="replica"&&!t.servers.includes(e.master)}function hs({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function Xt({phase:t}){
@@ -1336,16 +1338,16 @@ data:
     promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function hl(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
     load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||ml(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function pa(t,e=Number.
     NEGATIVE_INFINITY){return hs(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Xt(r.record)})}function dg(t){let{record:e,isSaving:n}=t.
-    incarnation;return n?h(void 0,"writing the topology's phase to the volume",we):e?.phase==="receiving"?NM(t,e):TM(t)?B({phase:"active"},"volume-in-use"):e?_M(t,e):
+    incarnation;return n?h(void 0,"writing the topology's phase to the volume",we):e?.phase==="receiving"?CM(t,e):_M(t)?B({phase:"active"},"volume-in-use"):e?NM(t,e):
     !t.plan.hasServer||t.server.state==="waiting"?B({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",we)}function yl({incarnation:t}){let e=[t.record,
-    ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Xt(n))}function TM({data:t,server:e,sentinelState:n}){return t.there||
-    e.state==="running"||n.configEpoch>0||n.hadData}function _M(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
+    ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Xt(n))}function _M({data:t,server:e,sentinelState:n}){return t.there||
+    e.state==="running"||n.configEpoch>0||n.hadData}function NM(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
     "active");if(o)return B({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!yl(t))return h(void 0,"no data is expected",we);let i=pa(t);if(i.length>0)
     return fl(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return cg(
     t,e)??fl("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return B({phase:"new",id:s.find(({id:u})=>u!==void 0)?.id??
     r.unusedId},"proposed");let a=hs(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return fl(`the agents at ${a.join(" ")} have not accepted the ID o\
     f the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=pt(s);return B({phase:"receiving",id:e.id,load:c,hasReceived:!0,
-    writer:l},"all-members-agree")}function NM(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Xt),o=s.length===hs(n).length&&n.servers.
+    writer:l},"all-members-agree")}function CM(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Xt),o=s.length===hs(n).length&&n.servers.
     some((d,c)=>lg(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return B(hl(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[xn(t)??-1]??"")?.record;return a?.phase===
     "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...B({...e,load:a.load},"copying the load record"),log:[]}:cg(t,e)??h(void 0,"receivi\
     ng",we)}function cg(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||pa(t).length>0||e.phase!=="new"&&n.phase!=="ne\
@@ -1362,15 +1364,15 @@ data:
     t,e,"A restore needs a majority of the servers.");let c=P($(n),s);if(!c&&n.server.state==="running")return et(t,e,"The server does not reply.");let l=c?.loading?
     void 0:c?.keys,u=fa(e.keys,l);if(u)return U(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
     ...B(yg(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function fg(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
-     or expires",r?we:void 0);if(!e||n)return s;let i=vl(t).filter(c=>V(c)&&c.id!==e.id).find(c=>CM(t,c)||gg(t,c));if(i)return B(yg(e,i),"restore-joined");let a=V(e)?
-    e.load?.replaces:void 0,d=a&&LM(t,a);return!d||d.id===e.id||V(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function mg(t){let{record:e,peers:n}=t.
+     or expires",r?we:void 0);if(!e||n)return s;let i=vl(t).filter(c=>V(c)&&c.id!==e.id).find(c=>LM(t,c)||gg(t,c));if(i)return B(yg(e,i),"restore-joined");let a=V(e)?
+    e.load?.replaces:void 0,d=a&&DM(t,a);return!d||d.id===e.id||V(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function mg(t){let{record:e,peers:n}=t.
     incarnation;if(!e?.load?.replaces||e.phase==="active")return t;let r=new Map([...n].filter(([,s])=>s.record.id===e.id));return{...t,incarnation:{...t.incarnation,
     peers:r}}}function hg({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
     missed:r}}}function Sl({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
     t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function yg(t,{id:e,load:n}){
     return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function vl({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
-    record??[])}function CM(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[xn(t)??-1]??"")?.record===
-    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function gg(t,{id:e,phase:n}){return vl(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function LM(t,e){
+    record??[])}function LM(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[xn(t)??-1]??"")?.record===
+    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function gg(t,{id:e,phase:n}){return vl(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function DM(t,e){
     let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return vl(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>gg(t,d));let o=r?.term;if(o?.master===
     void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
     phase===(o.isWritable?"active":"receiving")?i:void 0}function Sg(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
@@ -1378,114 +1380,114 @@ data:
     or is loading its data.");let u=fa(e.keys,wl(r)||l.keys);return u||i===void 0?U(e,u):An(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
     if(a===void 0)return mt(s,"keeping the dump");if(a!=="done")return U(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
     d.replaces.dump||!V(r))return U(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...B({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
-    function fa(t,e){return jo({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function wl(t){return V(t)?t.load?.replaces?.keys:0}var DM=2e3;function bl({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function wg(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
+    function fa(t,e){return jo({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function wl(t){return V(t)?t.load?.replaces?.keys:0}var FM=2e3;function bl({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function wg(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
     a=b=>({...h(void 0,b,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a("the server must restart\
     , because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let b=[{do:"set-fact",fact:"incomplete",holds:!0},{do:"read-posi\
     tion",number:e()}];return{...a("the volume is from another topology"),orders:b}}let c=[...t.agents.values()].map(({report:b})=>b),l=Fu(n.ordinal,n.servers.length,
     c),u=d?0:bl(t),p=n.isDurable;if(!p&&x(t)){let b=D(t,r-j);if(b.answered<T(n.sentinels.length))return a(kn(t,b.answered));c.some(({isLeading:R})=>R)||(u=Math.max(
-    u,b.epoch))}let f=r-s.since<DM&&!c.some(({isLeading:b})=>b),y=u===0&&c.every(b=>b.server==="recovering"&&b.term.epoch===0)&&n.persistent&&n.whenEmpty!=="start";
+    u,b.epoch))}let f=r-s.since<FM&&!c.some(({isLeading:b})=>b),y=u===0&&c.every(b=>b.server==="recovering"&&b.term.epoch===0)&&n.persistent&&n.whenEmpty!=="start";
     if(l.length>0&&!i&&(p||f||y))return a(`this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for ${ae(l)}\
     . ${Ut}`);let S=ju(c,u),w=[{do:"save-record",record:S}];i&&w.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to the volume"),
     orders:w,log:[g("record-created",{epoch:S.term.epoch,reason:A})]}}function bg(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-j,d=o.term.master===void 0&&
     i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,l=(fr=-1)=>fr>i.epoch||(d||c)&&fr===i.epoch;if(n.isDurable||
     !x(t))return vg;if(s.state==="absent")return h(void 0,"the volume has not been read");let u=D(t,a),p=Or(t,u.master);if(!l(u.epoch)||u.epoch>=na(t)||p===void 0)return _(
-    t.sentinels.get(n.nearest),a)?vg:$M;let f={sentinels:100,servers:100,own:100},m=C(t,p),{epoch:y}=u,S=u.votes>=T(n.sentinels.length)&&P(t.servers.get(m),a)?.role===
-    "master",w=p!==n.ordinal&&e.peers.some(({term:fr})=>fr.epoch===y&&fr.master===p),A=u.votes>=T(n.sentinels.length)&&jM(t,m);if(!S&&(d||!w)&&!A)return h(void 0,`t\
+    t.sentinels.get(n.nearest),a)?vg:WM;let f={sentinels:100,servers:100,own:100},m=C(t,p),{epoch:y}=u,S=u.votes>=T(n.sentinels.length)&&P(t.servers.get(m),a)?.role===
+    "master",w=p!==n.ordinal&&e.peers.some(({term:fr})=>fr.epoch===y&&fr.master===p),A=u.votes>=T(n.sentinels.length)&&$M(t,m);if(!S&&(d||!w)&&!A)return h(void 0,`t\
     he Sentinels report ${m} as master`,f);let[b,R]=[E(t),s.run];if(s.state==="running"&&!b)return h(void 0,"querying the local server",f);let O=b?.master===m&&b.linkUp,
-    X=b&&R!==void 0&&!O?{run:R,replicationId:Bs(b),position:sn(o,n.ordinal,{run:R,info:b})??Ye(o,n.ordinal,Je(t))}:void 0,k=p===n.ordinal&&X?FM(o,X.position,b):void 0,
+    X=b&&R!==void 0&&!O?{run:R,replicationId:Bs(b),position:sn(o,n.ordinal,{run:R,info:b})??Ye(o,n.ordinal,Je(t))}:void 0,k=p===n.ordinal&&X?jM(o,X.position,b):void 0,
     {lineage:nt,forcedIn:oe}=o.term,tb={epoch:y,master:p,isWritable:!0,startOffset:0,lineage:nt,forcedIn:oe,ancestry:k};return h({...o,promised:{...Ke,epoch:y},term:tb,
     joinedWith:X},`adopting the master ${m}`)}function Rg(t,e){let{term:n}=e,r=Je(t)?.file?.epoch??0;return!t.plan.isDurable&&n.isWritable&&r>n.epoch&&r<na(t)?{...e,
-    term:{epoch:r,isWritable:!0,startOffset:0}}:e}function FM({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??e.stream.offset};return $s(
-    {term:t,position:{...e,stream:r}})}function jM(t,e){let{plan:n,now:r,servers:s}=t,o=E(t);return o?.role!=="master"||e===n.me||!Z(s.get(e),r)?!1:n.minReplicas>0&&
-    o.replicas.length===0}var vg=h(void 0,"the Sentinels report no newer master"),$M=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var WM=100,UM=500,BM=1e3;function Eg(t,e,n,r,s){let{now:o,plan:i}=t,a=VM(t,e),d=E(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
+    term:{epoch:r,isWritable:!0,startOffset:0}}:e}function jM({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??e.stream.offset};return $s(
+    {term:t,position:{...e,stream:r}})}function $M(t,e){let{plan:n,now:r,servers:s}=t,o=E(t);return o?.role!=="master"||e===n.me||!Z(s.get(e),r)?!1:n.minReplicas>0&&
+    o.replicas.length===0}var vg=h(void 0,"the Sentinels report no newer master"),WM=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var UM=100,BM=500,HM=1e3;function Eg(t,e,n,r,s){let{now:o,plan:i}=t,a=qM(t,e),d=E(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
     pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(De(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
-    Al(t,d,a.role);if(l&&Rl(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&qM(t,d,n)){let m=a.changedAt??o;if(Rl(n,a.role)&&o-m<i.
-    failoverTimeout||!GM(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=HM(t,n,r);if(u)return h(a,u);
+    Al(t,d,a.role);if(l&&Rl(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&GM(t,d,n)){let m=a.changedAt??o;if(Rl(n,a.role)&&o-m<i.
+    failoverTimeout||!YM(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=VM(t,n,r);if(u)return h(a,u);
     let p=n.kind==="follower"?C(t,n.master):void 0,f=s();return{...h({...a,role:n,pending:f,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,
-    master:p,wasMaster:d.role==="master",number:f}]}}function HM(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
-    return L(t,e.master)?.isPreparing?"waiting for the master's promotion":C(t,e.master)===void 0?"the master's address is unknown":void 0}function VM({now:t,realNow:e,
-    plan:n,server:r,results:s},o){let i=e-t,a=!n.isDurable&&i-(o.stalledMs??0)>UM;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
+    master:p,wasMaster:d.role==="master",number:f}]}}function VM(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
+    return L(t,e.master)?.isPreparing?"waiting for the master's promotion":C(t,e.master)===void 0?"the master's address is unknown":void 0}function qM({now:t,realNow:e,
+    plan:n,server:r,results:s},o){let i=e-t,a=!n.isDurable&&i-(o.stalledMs??0)>BM;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
     void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
-    pending:void 0,since:t+WM}}function qM(t,e,n){let{isDurable:r,me:s}=t.plan;return!r&&x(t)&&!tn(e,s)&&!Al(t,e,n)}function GM(t,e,n){let r=Math.max(n,t.now-BM),s=D(
+    pending:void 0,since:t+UM}}function GM(t,e,n){let{isDurable:r,me:s}=t.plan;return!r&&x(t)&&!tn(e,s)&&!Al(t,e,n)}function YM(t,e,n){let r=Math.max(n,t.now-HM),s=D(
     t,r);return s.answered>=T(t.plan.sentinels.length)&&s.epoch<=e&&!Ls(t,r)}function El(t,e){return t.pending===void 0&&Rl(e,t.role)}function Ag(t,e,n){let r=E(t);
     if(!(!r||r.loading||!El(e,n)))return De(t)>=(e.since??1/0)&&Al(t,r,n)?r:void 0}function Al(t,e,n){return n.kind==="follower"?e.master===C(t,n.master):n.kind==="\
     leader"?n.isWritable===(e.role==="master"):n.staysMaster?e.role==="master":tn(e,t.plan.me)}function Rl(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind===
     "sealed"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind!=="follower"?!1:t.master===e.master&&t.isHeld===
-    e.isHeld&&t.skipsRejected===e.skipsRejected}var YM=100;function xg(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Y(t);if(o.length<r.size&&KM(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
+    e.isHeld&&t.skipsRejected===e.skipsRejected}var KM=100;function xg(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Y(t);if(o.length<r.size&&XM(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
     e.ballot:s.promised,a=n.isDurable?o:o.filter(({ballot:u})=>u.coordinator!==""),d=hd(i,a),c=u=>u.choice&&Sr(u.ballot,d),l=c(e)?e.choice:o.find(c)?.choice;return{
-    ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function KM(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);
+    ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function XM(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);
     if(e.term.master===n.ordinal&&e.joinedWith?.run===s.run)return gd(e,o,"leading");let i=!Je(t)&&(s.state==="waiting"||E(t)?.keys===0);return gd(e,o,i?"empty":void 0)}
-    function Mg(t,e,n,r,s){if(!n)return zM(t,e,s);let{ballot:o,choice:i,record:a}=n,d=JM(t,n,r),c=d.kind==="sealed"&&E(t)?.role==="master",l=c?s.add("demotion",QM(t,
-    n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",Eg(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?eO(
-    t,n,p,u,r):void 0,m=f?.stream&&s.add("scan",tO(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Ye(a,-1,Je(t)).file});let y=s.add("adoption",bg(t,n)),
-    S=t.isSavingRecord?void 0:y??nO(t,n,u,f);S&&s.add("record",rO(t,a,S));let w=iO(t),A=w!=="down"&&w!=="unresponsive",b=u.kind==="leader"&&w!=="down"&&El(p,u),R=i!==
-    void 0&&on(n)&&(!f||Fs(f,i.position)),O={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:w,canServe:aO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.
-    override&&!0,ballot:o,position:vr(n)&&XM(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:oe})=>oe),replication:r.replication,
-    isLeading:b,isPreparing:R?A:u.kind==="leader"&&w!=="down"&&!b,...sO(t,a,u.kind==="follower"&&!r.isExiting)},{replaced:X}=l??{};return{...y&&a.term.master===n.ordinal&&
-    y.term.master!==n.ordinal?{ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:X,isDeposed:c,report:Og(O,e.report)}}function XM(t,e){return!e.isWritable&&
-    t.incarnation?.isSaving?!1:e.isWritable===x(t)&&t.incarnation?.record?.phase!=="promoting"}function zM(t,e,n){if(t.server.state==="absent")return e;n.add("recov\
+    function Mg(t,e,n,r,s){if(!n)return JM(t,e,s);let{ballot:o,choice:i,record:a}=n,d=QM(t,n,r),c=d.kind==="sealed"&&E(t)?.role==="master",l=c?s.add("demotion",ZM(t,
+    n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",Eg(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?tO(
+    t,n,p,u,r):void 0,m=f?.stream&&s.add("scan",nO(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Ye(a,-1,Je(t)).file});let y=s.add("adoption",bg(t,n)),
+    S=t.isSavingRecord?void 0:y??rO(t,n,u,f);S&&s.add("record",sO(t,a,S));let w=aO(t),A=w!=="down"&&w!=="unresponsive",b=u.kind==="leader"&&w!=="down"&&El(p,u),R=i!==
+    void 0&&on(n)&&(!f||Fs(f,i.position)),O={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:w,canServe:dO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.
+    override&&!0,ballot:o,position:vr(n)&&zM(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:oe})=>oe),replication:r.replication,
+    isLeading:b,isPreparing:R?A:u.kind==="leader"&&w!=="down"&&!b,...oO(t,a,u.kind==="follower"&&!r.isExiting)},{replaced:X}=l??{};return{...y&&a.term.master===n.ordinal&&
+    y.term.master!==n.ordinal?{ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:X,isDeposed:c,report:Og(O,e.report)}}function zM(t,e){return!e.isWritable&&
+    t.incarnation?.isSaving?!1:e.isWritable===x(t)&&t.incarnation?.record?.phase!=="promoting"}function JM(t,e,n){if(t.server.state==="absent")return e;n.add("recov\
     ery",wg(t,n.nextNumber));let r=t.epochRecord?0:bl(t),s=e.report?.ballot===Ke&&e.report.term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.
     plan.me,server:"recovering",canServe:!1,ballot:Ke,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:hu,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};
-    return{ballot:Ke,role:{},report:Og(o,e.report)}}function JM(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=_u(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||
+    return{ballot:Ke,role:{},report:Og(o,e.report)}}function QM(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=_u(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||
     void 0,skipsRejected:zm(t,s,r)||void 0};if(s.kind!=="leader"||!s.isWritable)return s;if(!x(t))return{...s,isWritable:!1};let o=E(t);return o?.role!=="replica"||
-    tn(o,t.plan.me)&&o.replicationId===e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function QM(t,e,n){let{now:r,plan:s}=t;if(on(
+    tn(o,t.plan.me)&&o.replicationId===e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function ZM(t,e,n){let{now:r,plan:s}=t;if(on(
     e)||!x(t))return h({staysMaster:!1},"demoting the server");let o=an(e),{term:i}=e.record,a=i.master===s.ordinal&&e.peers.some(m=>m.term.epoch>i.epoch);if(!o&&(a||
-    ZM(t,e)))return h({staysMaster:!1},"demoting the replaced master");if(!o||o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let d=n??
-    {at:r},{epoch:c,votes:l}=D(t,d.at),u=c>=o.epoch&&l>=T(s.sentinels.length),p=r-d.at;if(!u&&p<YM&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h(
+    eO(t,e)))return h({staysMaster:!1},"demoting the replaced master");if(!o||o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let d=n??
+    {at:r},{epoch:c,votes:l}=D(t,d.at),u=c>=o.epoch&&l>=T(s.sentinels.length),p=r-d.at;if(!u&&p<KM&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h(
     {staysMaster:!0,replaced:d},"waiting for the announcement",m),again:20}}let f={staysMaster:!1,replaced:{...d,hasRedirected:!0}};return{...h(f,"redirecting the c\
-    lients"),again:10}}function ZM(t,{ballot:e}){let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=D(t,n-j);return s>e.epoch&&o!==r.me&&i>=T(r.sentinels.length)}function eO(t,e,n,r,{
+    lients"),again:10}}function eO(t,{ballot:e}){let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=D(t,n-j);return s>e.epoch&&o!==r.me&&i>=T(r.sentinels.length)}function tO(t,e,n,r,{
     isUnloaded:s,hasLostFile:o}){let{record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Ye(Rg(t,i),a,Je(t));if(d==="waiting")return Sl(t,l);let u=Ag(t,n,r);if(!(!u||c===
-    void 0||o||Qe(t)&&!s))return Sl(t,sn(i,a,{run:c,info:u})??l)}function tO(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.
+    void 0||o||Qe(t)&&!s))return Sl(t,sn(i,a,{run:c,info:u})??l)}function nO(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.
     get(n.number)==="done"},"reading the AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!E(t)?.isOnDisk)return h(void 0,"not\
-     needed");let i=s.nextNumber();return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function nO(t,e,n,r){if(n.kind!=="se\
+     needed");let i=s.nextNumber();return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function rO(t,e,n,r){if(n.kind!=="se\
     aled")return Du(e);let{plan:s,server:o}=t,i=E(t),a=Tu(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Qe(t)?yd(e,d):Cu(e,d,s.
-    isDurable)??yd(e,d)}function rO(t,e,n){let{plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(n.term!==e.term&&i!==r.ordinal){let c=e.term.master===
+    isDurable)??yd(e,d)}function sO(t,e,n){let{plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(n.term!==e.term&&i!==r.ordinal){let c=e.term.master===
     r.ordinal&&e.joinedWith?.run===t.server.run?"demote":"follow";d.push(g(c,{newMaster:C(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(g("elected",{epoch:o})),
     n.term.isWritable&&E(t)?.isOnDisk)for(let l of["incomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.
     coordinator!=="";if(s&&n.term.isWritable&&c){let{unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{phase:"active",id:l,writer:u?.writer}})}}return{...h(
-    void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function sO(t,e,n){let r=n&&oO(t,e);return{hasCaughtUp:r,aofId:r?Ao(t):void 0}}
-    function oO(t,e){let[n,{run:r}]=[E(t),t.server];return!n?.linkUp||r===void 0?!1:sn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function iO(t){let{server:e,
+    void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function oO(t,e,n){let r=n&&iO(t,e);return{hasCaughtUp:r,aofId:r?Ao(t):void 0}}
+    function iO(t,e){let[n,{run:r}]=[E(t),t.server];return!n?.linkUp||r===void 0?!1:sn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function aO(t){let{server:e,
     now:n,data:r}=t;return e.state==="waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":yu(t)?De(t)<e.since?"loading":"down":t.busySince!==
-    void 0?Pn(t)?"busy":"unresponsive":Z($(t),n)?"unresponsive":E(t)?.loading===!1?"running":"loading"}function aO(t,{isStopping:e,health:n}){let r=t.plan.isDurable&&
+    void 0?Pn(t)?"busy":"unresponsive":Z($(t),n)?"unresponsive":E(t)?.loading===!1?"running":"loading"}function dO(t,{isStopping:e,health:n}){let r=t.plan.isDurable&&
     E(t)?.isOnDisk===!1;return!e&&!r&&!n?.disk?.hasFailed&&!t.isGatewayDown}function Og(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==
-    JSON.stringify(e[r]))return t}return e}var dO=900,cO=3e3,ys=50,lO=10,uO=200,kg={heartbeat:go+ys};function Pg(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
+    JSON.stringify(e[r]))return t}return e}var cO=900,lO=3e3,ys=50,uO=10,pO=200,kg={heartbeat:go+ys};function Pg(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
     etection is off in this topology");let i=E(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+kg.heartbeat;
     if(a===void 0||a!==e.master||!c)return h({master:a,since:d},"the master is reachable",kg);if(ma(e))return h(e,"the master's node was reported as lost",Ig);if(e.
-    probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<cO?h(e,"the master's heartbeats have not been steady for long enough \
-    for node loss detection"):pO(t,e,a,s-o.lastAt,n)}function pO(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
+    probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<lO?h(e,"the master's heartbeats have not been steady for long enough \
+    for node loss detection"):fO(t,e,a,s-o.lastAt,n)}function fO(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
     void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.
-    filter(({at:y})=>i-y>=uO).length;if(r>=dO&&l>=lO)return{memory:{...e,declaredLostAt:i},orders:[],needs:Ig,why:"the master's node is lost",log:[g("node-lost",{master:n,
+    filter(({at:y})=>i-y>=pO).length;if(r>=cO&&l>=uO)return{memory:{...e,declaredLostAt:i},orders:[],needs:Ig,why:"the master's node is lost",log:[g("node-lost",{master:n,
     silentMs:Math.round(r),attempts:d.length})],again:ys};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<ys)return{...h(e,u),again:ys-
     (i-p)};let f=s(),m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,
-    again:ys}}var Ig={sentinels:50,own:50};function ma({declaredLostAt:t}){return t!==void 0}var Tg=1e4,fO=500;function _g(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(Ng,"no server");let a=xl(t,e),d=E(t),c=n!==void 0&&d?.role===
-    "master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=fO||!c&&a.pausedAt!==void 0;
+    again:ys}}var Ig={sentinels:50,own:50};function ma({declaredLostAt:t}){return t!==void 0}var Tg=1e4,mO=500;function _g(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(Ng,"no server");let a=xl(t,e),d=E(t),c=n!==void 0&&d?.role===
+    "master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=mO||!c&&a.pausedAt!==void 0;
     if(!d||a.pending||!u)return{...h(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"unpaus\
     e",number:p}]};let m=Math.max(Tg,o.grace-Tg),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pause",ms:m,drains:y,number:p}];return a.mayBePaused&&
     S.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:S,again:100}}var Ng={mayBePaused:!1};function xl({results:t,now:e},n){let{pending:r}=n,
-    s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:Ng}var mO=5,hO=2e4,yO=6e5;function Cg(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<yO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!Rn(n))return h(
+    s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:Ng}var hO=5,yO=2e4,gO=6e5;function Cg(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<gO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!Rn(n))return h(
     {askedAt:o},"nothing to move");let i=N(t);if(i.some(({hasLeftSlowDisk:u})=>u))return h({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
-    disk?.latencyMs??0)/mO,d=i.filter(u=>u.hasCaughtUp&&u.canServe&&u.disk&&u.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
-    disk");let{since:c=s}=e,l=d.filter(u=>!se(u)).map(({ordinal:u})=>u);return s-c<hO||l.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:l.sort((u,p)=>u-
-    p),askedAt:s},"moving to a faster disk")}var Lg="/switchover";var Ol=3e3,Fg=100,gO=1e3,SO=5e3,vO=150,wO=15e3,bO=3,RO=38e3,EO=4;function jg(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
+    disk?.latencyMs??0)/hO,d=i.filter(u=>u.hasCaughtUp&&u.canServe&&u.disk&&u.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
+    disk");let{since:c=s}=e,l=d.filter(u=>!se(u)).map(({ordinal:u})=>u);return s-c<yO||l.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:l.sort((u,p)=>u-
+    p),askedAt:s},"moving to a faster disk")}var Lg="/switchover";var Ol=3e3,Fg=100,SO=1e3,vO=5e3,wO=150,bO=15e3,RO=3,EO=38e3,AO=4;function jg(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
     "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&x(t),f=(w,A)=>{let b=u?.term.
     epoch??0,R=w==="slow-disk"?n.fasterReplicas:void 0;return Dg(t,d,{cause:w,request:A,candidates:R,phase:"preflight",since:i,epoch:b,elections:0},n)};if(r&&r.id!==
-    c?.request?.id&&!l?.some(({id:w})=>w===r.id)){let w=OO(t,d,r,p);return w===void 0?f("requested",r):kl(d,{id:r.id,outcome:"refused",reason:w})}if(c)return Dg(t,d,
-    c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):AO(t,d,n,i-s);if(!p||d.stopping)return h(d,"no switchover");if(n.fasterReplicas)return f("slow-disk");
-    if(!t.plan.isDurable)return h(d,"no switchover");let y=u.server==="running"&&oa(t,u.term.epoch)?d.downSince??i:void 0,S=MO(t,u,y);return S?f(S):h(y===d.downSince?
-    d:{...d,downSince:y},"no switchover")}function AO(t,e,{own:n,cannotSync:r},s){return(!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="running")&&s<Ol?
-    yt(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-RO&&xO(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:Bg(t,h(e,"not master"),
-    n)}function xO(t,e){let{servers:n,minReplicas:r}=t.plan,s=N(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&(c.canServe||
-    c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&x(t)&&a.length<r}function MO(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;if(i&&N(t).some(
+    c?.request?.id&&!l?.some(({id:w})=>w===r.id)){let w=kO(t,d,r,p);return w===void 0?f("requested",r):kl(d,{id:r.id,outcome:"refused",reason:w})}if(c)return Dg(t,d,
+    c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):xO(t,d,n,i-s);if(!p||d.stopping)return h(d,"no switchover");if(n.fasterReplicas)return f("slow-disk");
+    if(!t.plan.isDurable)return h(d,"no switchover");let y=u.server==="running"&&oa(t,u.term.epoch)?d.downSince??i:void 0,S=OO(t,u,y);return S?f(S):h(y===d.downSince?
+    d:{...d,downSince:y},"no switchover")}function xO(t,e,{own:n,cannotSync:r},s){return(!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="running")&&s<Ol?
+    yt(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-EO&&MO(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:Bg(t,h(e,"not master"),
+    n)}function MO(t,e){let{servers:n,minReplicas:r}=t.plan,s=N(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&(c.canServe||
+    c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&x(t)&&a.length<r}function OO(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;if(i&&N(t).some(
     a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=_(a,s-j);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&d.epoch>=e.term.
     epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function $g({current:t},e){if(!(!t||t.phase==="preflight"||e.ballot.epoch!==
     t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function ha({current:t,stopping:e}){return t?.pausedAt!==void 0||e!==
-    void 0}function OO({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i){return n!==void 0?"the pod is stopping, which already triggers a switchover":r.current?
+    void 0}function kO({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i){return n!==void 0?"the pod is stopping, which already triggers a switchover":r.current?
     "another switchover is in progress":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`there is no server ${s}`:s===t.ordinal?`server ${s} can\
     not switch over to itself`:i?void 0:"this server is no longer the master"}function Dg(t,e,n,{own:r,hasVotes:s,pausedAt:o,lag:i}){let{now:a,realNow:d}=t,c={...e,
-    current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return IO(t,c,r);if(!r?.isLeading)return ht(t,c,"the server has exited");let l=N(t);return l.length>0&&
-    l.every(({isStopping:u})=>u)?ht(t,c,"all replicas are stopping"):n.phase==="preflight"?kO(t,c,i):n.phase==="catch-up"?PO(t,c,o):n.phase==="votes"&&s?yt({...c,current:{
+    current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return TO(t,c,r);if(!r?.isLeading)return ht(t,c,"the server has exited");let l=N(t);return l.length>0&&
+    l.every(({isStopping:u})=>u)?ht(t,c,"all replicas are stopping"):n.phase==="preflight"?PO(t,c,i):n.phase==="catch-up"?IO(t,c,o):n.phase==="votes"&&s?yt({...c,current:{
     ...n,phase:"catch-up",since:a,pausedAt:d}},"pausing writes",{}):a-n.since<Ol?yt(c,"starting the election",{}):ht(t,c,"too few Sentinels or agents are reachable \
-    for an election")}function kO(t,e,n){let{now:r,plan:s}=t,{current:o}=e,{since:i,request:a,cause:d}=o,c=y=>r-i<Ol?yt(e,y,{own:20,servers:20,sentinels:20}):ht(t,e,
+    for an election")}function PO(t,e,n){let{now:r,plan:s}=t,{current:o}=e,{since:i,request:a,cause:d}=o,c=y=>r-i<Ol?yt(e,y,{own:20,servers:20,sentinels:20}):ht(t,e,
     y),l=$(t),u=P(l,i);if(!l||!u)return c("the master does not reply");if(a&&o.elections===0){let y=D(t,i);if(y.answered<T(s.sentinels.length))return c("too few Sen\
     tinels reply to form a majority");if(y.master!==s.me||y.epoch!==a.epoch)return ht(t,e,"a failover or another switchover has started since the request was made")}
     let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&l.infoAt-S.caughtUpAt<=Fg),f=Wg(t,o).map(y=>Ug(t,y,u,i,()=>p(y)));return f.includes(void 0)?{...yt(
@@ -1495,78 +1497,78 @@ data:
     i=t.servers.get(t.plan.servers[e]),a=P(i,r);if(!a||rt(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} is loading data`;if(a.replicationId!==n.
     replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=L(t,e);if(!d)return`the agent of ${o} does not reply`;let c=N(t).some(l=>l.hasCaughtUp&&
     l.canServe&&!se(l));return d.disk?.hasFailed||se(d)&&c?`the disk of ${o} has failed or stalls`:d.canServe?s(a)?void 0:`${o} is more than ${Fg} ms behind the mas\
-    ter`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function PO(t,e,n){let{now:r}=t,{current:s}=e,o=n===void 0?void 0:P($(t),
+    ter`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function IO(t,e,n){let{now:r}=t,{current:s}=e,o=n===void 0?void 0:P($(t),
     n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Wg(t,s),c=d.find(p=>Ug(t,p,o,n)===void 0),l=d.find(p=>L(t,p)?.canServe&&L(t,p)?.hasCaughtUp),u=d.find(p=>p===
-    c||p===l);if(c!==void 0&&(c===u||i>=vO))return yt({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",{})}let a=s.cause==="pod-stopp\
-    ing"||n===void 0?SO:gO;return i<a?yt(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):ht(t,e,`the replica did not catch up within ${a/1e3}\
-     s`)}function IO(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let w=i.elections+1;if(w>=bO)return ht(t,e,"this s\
+    c||p===l);if(c!==void 0&&(c===u||i>=wO))return yt({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",{})}let a=s.cause==="pod-stopp\
+    ing"||n===void 0?vO:SO;return i<a?yt(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):ht(t,e,`the replica did not catch up within ${a/1e3}\
+     s`)}function TO(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let w=i.elections+1;if(w>=RO)return ht(t,e,"this s\
     erver was elected again");let{cause:A,request:b,candidates:R}=i;return yt({...e,current:{cause:A,request:b,candidates:R,phase:"preflight",since:r,epoch:a,elections:w}},
     "trying again",{})}let c=C(t,d),l=D(t,i.since),u=l.epoch>i.epoch&&l.votes>=T(o.sentinels.length),p=i.pausedMs??(u?Math.round(s-(i.pausedAt??s)):void 0);if(!u||d===
-    void 0||d===o.ordinal||E(t)?.master!==c)return n.server==="down"||n.server==="stopped"?ht(t,e,"the server has exited"):r-i.since>=wO?ht(t,e,"the election did no\
+    void 0||d===o.ordinal||E(t)?.master!==c)return n.server==="down"||n.server==="stopped"?ht(t,e,"the server has exited"):r-i.since>=bO?ht(t,e,"the election did no\
     t finish in time"):yt({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&(i.phase!=="election"||d!==(f.to??d)))
     return ht(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?kl(y,{id:f.id,outcome:"switched",master:d,
     writesPausedMs:m}):yt(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function ht(t,{current:e,...n},r){let o=e.pausedAt!==void 0?
     "aborted":"refused";if(e.request)return kl(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,r),log:[g(`switchover-${o}`,{},r)]};
     let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Bg(t,{...h(n,r),log:i})}function Bg(t,e,n){return{...e,memory:{...e.memory,
-    stopping:{run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:lm(t,n)}]}}function kl(t,e){let n=[e,...t.results??[]].slice(0,EO),r=e.outcome==="switched"?
-    []:[g(`switchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function yt(t,e,n){return{...h(t,e,n),again:20}}var TO=700;function Hg(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<Zr)return _O(t,r===e.offset?e:{...e,offset:r});
+    stopping:{run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:lm(t,n)}]}}function kl(t,e){let n=[e,...t.results??[]].slice(0,AO),r=e.outcome==="switched"?
+    []:[g(`switchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function yt(t,e,n){return{...h(t,e,n),again:20}}var _O=700;function Hg(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<Zr)return NO(t,r===e.offset?e:{...e,offset:r});
     let i=Math.max(e.behindUntil??n,n)-o,a=o<0?s.run:e.sentinelRun,d={...e,offset:r,step:{ms:o,at:n},behindUntil:i,sentinelRun:a};return{...h(d,"the clock has stepp\
-    ed"),log:[g("clock-stepped",{aheadMs:o})],again:1}}function _O({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return h(n,"the clock is steady");
-    let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=TO?{...h({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:h(
-    n,o)}function Vg({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var Pl=6e4,NO=1e4,CO=50;function Yg(t,e,n,r={}){let{plan:s,now:o}=t,i=$(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the server is no\
-    t listening");let a=LO(t,n,r);if(a!==void 0)return qg(t,e,{reason:a});if(o-(t.busySince??o)>=NO&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,scriptKilledAt:o},
+    ed"),log:[g("clock-stepped",{aheadMs:o})],again:1}}function NO({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return h(n,"the clock is steady");
+    let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=_O?{...h({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:h(
+    n,o)}function Vg({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var Pl=6e4,CO=1e4,LO=50;function Yg(t,e,n,r={}){let{plan:s,now:o}=t,i=$(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the server is no\
+    t listening");let a=DO(t,n,r);if(a!==void 0)return qg(t,e,{reason:a});if(o-(t.busySince??o)>=CO&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,scriptKilledAt:o},
     "killing the script"),orders:[{do:"kill-script"}]};if(i.pendingSince===void 0)return h(e,"the server replies");let d=o-i.pendingSince,c=Math.max(Pl,r.isStopping?
-    s.grace:0);return d<c?{...h(e,"waiting for the server's reply"),again:CO}:qg(t,e,{silentMs:Math.round(d),limitMs:c,reason:"unresponsive"})}function LO(t,e,{own:n,
+    s.grace:0);return d<c?{...h(e,"waiting for the server's reply"),again:LO}:qg(t,e,{silentMs:Math.round(d),limitMs:c,reason:"unresponsive"})}function DO(t,e,{own:n,
     isUnloaded:r,hasLostFile:s,needsRepair:o}){let{plan:i,server:a,busySince:d,divergedRun:c}=t;return n?.server==="recovering"?"record-lost":bt(t)?.isStaged?"recov\
     ering-from-a-copy":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:Qe(t)&&E(t)?.master===i.me?"full-sync-failed":c&&c===a.run&&E(t)?.linkUp?
     "replica-was-writable":o?"commands-skipped":i.isDurable&&e&&d!==void 0&&!Pn(t)?"script-timeout":void 0}function qg({now:t},e,n){return e.killedAt!==void 0&&t-e.
     killedAt<5e3?{...h(e,"the server was killed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}var Gg=8e3,
-    DO=20;function Kg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<
-    DO?i.everyMs:Gg};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentinel is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.
+    FO=20;function Kg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<
+    FO?i.everyMs:Gg};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentinel is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.
     percent<Ds){let l={everyMs:Il,seenAt:n.at,normalSamples:a+1};return h(l,"CPU usage is normal",d)}if(!i.isBusy){let l={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return h(
     l,"CPU usage is high; the Sentinel may be in a busy loop",d)}let c=Math.min(Gg,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconne\
-    ct-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Il=1e3;var FO=5e3,jO=6e4;function Xg(t,e){let{incarnation:n,now:r}=t,s=E(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(sr,"no active server");if(n.isSaving)return h(
+    ct-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Il=1e3;var jO=5e3,$O=6e4;function Xg(t,e){let{incarnation:n,now:r}=t,s=E(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(sr,"no active server");if(n.isSaving)return h(
     e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return V(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return h(
-    sr,"the master has an ID for its data set");let c=e.askingSince??r,l=Ge(t).map(i).find(Boolean),u=Ge(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<FO?h({askingSince:c},
+    sr,"the master has an ID for its data set");let c=e.askingSince??r,l=Ge(t).map(i).find(Boolean),u=Ge(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<jO?h({askingSince:c},
     "asking",we):{...B({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:sr}}if(!s.linkUp)return h(sr,"no link to a master");let{checked:a}=e;if(a?.master===
-    s.master&&r-a.at<jO)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(sr,"querying the master",we);if(d!==o.id){let c=n.peers.
+    s.master&&r-a.at<$O)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(sr,"querying the master",we);if(d!==o.id){let c=n.peers.
     get(s.master)?.record,l=c?.phase==="active"?pt([o,c]):o.writer;return{...B({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:sr}}return h({checked:{master:s.
-    master,at:r}},"the ID of the data set is current")}var sr={};var $O="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
-    er site is gone for good",WO="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function zg(t){
+    master,at:r}},"the ID of the data set is current")}var sr={};var WO="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
+    er site is gone for good",UO="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function zg(t){
     let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!x(t)?!0:Y(t).some(({ballot:o})=>!o.isWritable)}function Jg(t){
-    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",we);if(!e||e.phase==="new"||n)return r;let s=UO(t,e),o=pt([e,...s]);if(!o||o===e.
+    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",we);if(!e||e.phase==="new"||n)return r;let s=BO(t,e),o=pt([e,...s]);if(!o||o===e.
     writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===Xt(e)||a&&V(d)?{...B({...e,writer:o},i),log:[]}:a?B(hl(t,e,d),i):
-    B(Tl(e,o),i)}function UO(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
+    B(Tl(e,o),i)}function BO(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
     d=s?.term.master??-1,l=Y(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Qg(t){
-    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!BO(t,a.record)),s=pt([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Xt(a)||s.role==="active"&&(a.writer?.
-    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function BO({plan:t,epochRecord:e,isSavingRecord:n},r){
+    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!HO(t,a.record)),s=pt([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Xt(a)||s.role==="active"&&(a.writer?.
+    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function HO({plan:t,epochRecord:e,isSavingRecord:n},r){
     return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function Zg(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
-    !wn(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,$O),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
-    if(!(o>=r.since)&&!Ge(t).some(i=>P(t.servers.get(i),s-j)))return{...h(e,WO,{servers:200}),again:100}}function eS(t){return t.order==="writer"||t.order==="allow-\
+    !wn(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,WO),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
+    if(!(o>=r.since)&&!Ge(t).some(i=>P(t.servers.get(i),s-j)))return{...h(e,UO,{servers:200}),again:100}}function eS(t){return t.order==="writer"||t.order==="allow-\
     start"}function tS(t,e){return!(e.order==="writer"&&!wn(e.writer))&&!t.observed.incarnation.isSite?U(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
-    ter"?HO(t,e):U(e)}function HO(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(wm(s,r.writer))return U(e);if(!bm(s,r.writer))return U(e,"The role of t\
+    ter"?VO(t,e):U(e)}function VO(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(wm(s,r.writer))return U(e);if(!bm(s,r.writer))return U(e,"The role of t\
     he topology was changed by another request.");if(V(r)&&o!=="fenced")return U(e,Qo);let i=d=>({...B(d,`role-${o}`),memory:{}});if(r.phase==="active")return o==="\
     standby"?U(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:Tl(r,s));let a=wn(s)?n.isHead:o!=="active";return r.phase!=="re\
-    ceiving"||!a?U(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?VO(t,e)??i({...gs(n,r),writer:s}):r.load?.replaces?i(Tl(
-    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function VO(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=P($(n),r.command?.sentAt??
+    ceiving"||!a?U(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?qO(t,e)??i({...gs(n,r),writer:s}):r.load?.replaces?i(Tl(
+    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function qO(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=P($(n),r.command?.sentAt??
     s);if(!(i?.master===o&&!i.loading))return r.command?mt(r,"detaching from the bridge"):!i||i.loading?et(t,e,"The head is not running, or is loading its data."):An(
     t,a=>({do:"set-feeder",number:a}))}function Tl({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
     phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function gs({epochRecord:t},e){let n=e.writer&&Rm(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
-    epoch,writer:n}}var qO=4e3,sS="The head has no link to the feeder (the process that imports data).";function oS(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
-    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=qO;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
+    epoch,writer:n}}var GO=4e3,sS="The head has no link to the feeder (the process that imports data).";function oS(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=GO;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
     i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?U(i):{...h({},"promoting",{nearest:10}),
     again:100}}if(i.order==="restore"&&V(s)&&i.id===s.load?.replaces?.id)return U(i);if(!t.isHead&&xn(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
-    riter"&&i.writer.migration))return mt({},"becoming the head");let c=GO(t,s,r);if(c)return U(i,c);let l=KO({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
-    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?U(i,"The order timed out."):l}function GO(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
-    "record"||r.order==="promote"?YO(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:Em)}function YO(t,e,n){if(e.
+    riter"&&i.writer.migration))return mt({},"becoming the head");let c=YO(t,s,r);if(c)return U(i,c);let l=XO({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
+    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?U(i,"The order timed out."):l}function YO(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
+    "record"||r.order==="promote"?KO(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:Em)}function KO(t,e,n){if(e.
     phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head\
      accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>Xt(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
     import would replace.`;let{writer:s}=e,o=wn(s)?s:void 0,{servers:i}=t.plan,a=pa(t).filter(c=>i.includes(c));if(!(V(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
     "complete"&&a.length>i.length/2)return"Most servers do not reply, so the topology may already have been promoted.";if(V(e))return n.order==="attach"&&!n.discard?
     Qo:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
-    ndby, and only the other site's data set.";if(n.order==="promote"&&Ac(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${Ac(s)}.`}function KO(t,e){
-    if(eS(e))return tS(t,e);switch(e.order){case"attach":return XO(t,e);case"record":return zO(t,e);case"promote":return JO(t,e);case"restore":return pg(t,e);case"r\
-    eplace":return Sg(t,e)}}function XO(t,e){let{record:n}=t;if(wn(n.writer)&&!V(n))return nS(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
+    ndby, and only the other site's data set.";if(n.order==="promote"&&Ac(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${Ac(s)}.`}function XO(t,e){
+    if(eS(e))return tS(t,e);switch(e.order){case"attach":return zO(t,e);case"record":return JO(t,e);case"promote":return QO(t,e);case"restore":return pg(t,e);case"r\
+    eplace":return Sg(t,e)}}function zO(t,e){let{record:n}=t;if(wn(n.writer)&&!V(n))return nS(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
     if(o.source!==r)return U(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
     state!=="loading"||o.source!==r)return cS(n,{source:r,state:"loading"});return iS(t,e)??nS(t,e)}function iS(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
     state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Ge(n).filter(u=>!o.has(u)),a=P($(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
@@ -1574,8 +1576,8 @@ data:
     indexOf(c);return et(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function nS(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
     command){let d=P($(n),t.receivedAt);return!d||d.loading?et(t,e,"The head is not running, or is loading its files."):An(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
     number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?U(e,"The head did not accept REPLICAOF."):i==="done"&&Kt(n,P($(n),r.command.sentAt))?
-    U(e):mt(r,"attaching")}function zO(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(dS(r,e.load))===JSON.stringify(r))return iS(t,e)??U(e);if(e.load.
-    state==="complete"&&r.load?.state!=="complete"){let o=P($(n),s);if(!o||!_l(o))return et(t,e,sS)}return cS(r,e.load)}function JO(t,e){let{observed:n,record:r,memory:s,
+    U(e):mt(r,"attaching")}function JO(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(dS(r,e.load))===JSON.stringify(r))return iS(t,e)??U(e);if(e.load.
+    state==="complete"&&r.load?.state!=="complete"){let o=P($(n),s);if(!o||!_l(o))return et(t,e,sS)}return cS(r,e.load)}function QO(t,e){let{observed:n,record:r,memory:s,
     receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let l=P($(n),o),u=l&&_l(l)?rS(n,l,e.offset,o):sS;if(u)return et(
     t,e,u);let p=fa(l?.keys??0,wl(r));return p?U(e,p):An(t,f=>({do:"set-feeder",number:f}))}let i=P($(n),s.command.sentAt);if(!i||Kt(n,i))return mt(s,"detaching fro\
     m the feeder");let a=rS(n,i,e.offset,o);if(a)return U(e,a);let d=hg(n,r.load,aS(n,i,e.offset,o)),c=gs(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
@@ -1583,157 +1585,157 @@ data:
     r),[a]=i;if(!(a===void 0||V(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function aS(t,e,n,r){return Ge(t).filter(
     o=>{let i=P(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!_l(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function _l({
     linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function dS(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function cS(t,e){let n=[g("load",{state:e.state,
-    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:dS(t,e)}],needs:{},why:"saving",log:n}}var QO=3e4;function lS(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=zg(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",fg(c));let l=Qg(mg(c)),u=()=>r.hasOrdered("save-incarnation")?ZO(l):l;r.hasOrdered("save-\
-    incarnation")||r.add("leader-record",ug(c)),a&&r.add("writer",Jg(u())),o?.phase==="promoting"?r.add("promotion",nk(u(),o)):o?.phase!=="active"&&r.add("phase",dg(
-    u()));let p=r.add("feeder-order",oS(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",rk(u(),o)),{feederOrder:p,
-    feederLostAt:r.add("feeder",ek(l,e.feederLostAt))})}function uS(t){let{incarnation:e}=t;return!e||!yl({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
-    gl(t)}function ZO(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function ek(t,e=t.now){let n=E(t);if(!t.isHead||!Kt(t,n)||n?.linkUp||n?.syncing||t.
-    incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<QO)return h(e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-l\
-    ost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var tk=500;function nk(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"wa\
+    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:dS(t,e)}],needs:{},why:"saving",log:n}}var ZO=3e4;function lS(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=zg(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",fg(c));let l=Qg(mg(c)),u=()=>r.hasOrdered("save-incarnation")?ek(l):l;r.hasOrdered("save-\
+    incarnation")||r.add("leader-record",ug(c)),a&&r.add("writer",Jg(u())),o?.phase==="promoting"?r.add("promotion",rk(u(),o)):o?.phase!=="active"&&r.add("phase",dg(
+    u()));let p=r.add("feeder-order",oS(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",sk(u(),o)),{feederOrder:p,
+    feederLostAt:r.add("feeder",tk(l,e.feederLostAt))})}function uS(t){let{incarnation:e}=t;return!e||!yl({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
+    gl(t)}function ek(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function tk(t,e=t.now){let n=E(t);if(!t.isHead||!Kt(t,n)||n?.linkUp||n?.syncing||t.
+    incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<ZO)return h(e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-l\
+    ost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var nk=500;function rk(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"wa\
     iting for a majority of the servers to record the promotion",we);if(t.promoteOrdered)return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;
     if([...n.peers.values()].some(u=>u.record.phase==="active")||ml(t,e.promotedIn))return B({...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,
     c=r?.term.isWritable===!1&&r.term.epoch>i,l=pt([...n.peers.values()].map(u=>u.record));return!c||n.peers.size===0?s:B({...d,phase:"receiving",writer:l},"promoti\
-    on-superseded")}function rk(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return h(void 0,"not ordered");let s=P($(t),r-tk),o={...h(
+    on-superseded")}function sk(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return h(void 0,"not ordered");let s=P($(t),r-nk),o={...h(
     void 0,"promoting",{own:20}),again:20};if(N(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)return{...o,orders:[{do:"forget-promote"}],log:[g("order-refused",
     {order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (the process that imports data).")]};if(!t.isHead||!s||s.loading)return o;
     if(Kt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,isPending:void 0};return B(gs(t,{...e,writer:i}),"manual-promot\
     ion")}function Nl(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;let s=r?.term??Y(t).find(({isLeading:i})=>i)?.term,o=C(t,s?.
-    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var sk=100,mS=200,pS=50,ok=1e4,ik=2,ak=.7,fS=2500;function hS(t,e,n,r=!1){let s=E(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
-    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:mS})}return s.role==="master"?dk(t,e,s,n):uk(t,e,s,r&&!t.plan.isDurable)}function dk(t,{
+    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var ok=100,mS=200,pS=50,ik=1e4,ak=2,dk=.7,fS=2500;function hS(t,e,n,r=!1){let s=E(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
+    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:mS})}return s.role==="master"?ck(t,e,s,n):pk(t,e,s,r&&!t.plan.isDurable)}function ck(t,{
     maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=yS(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
     rity",{value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master",l=!1;if(t.plan.persistent&&s!==void 0){let m=s,
-    y=d&&De(t)-d.at>=1e3*ak,S=r.replicas.filter(({online:k})=>k).map(({address:k})=>k),w=N(t).flatMap(({aofId:k})=>k??[]),A=[Ao(t),...w,...S],b=d?.files.length!==A.
-    length||A.some(k=>!d?.files.includes(k)),R=d&&t.now-d.at>=ok,O=!d||d.epoch!==m||b||y&&r.changes!==d.changes||R,X=d?.epoch!==m||r.offset>d.offset;O&&X&&S.length>=
-    t.plan.minReplicas?(i.push({do:"mark",epoch:m,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:m,offset:r.offset,changes:r.changes+ik,files:A,at:t.now},c=
+    y=d&&De(t)-d.at>=1e3*dk,S=r.replicas.filter(({online:k})=>k).map(({address:k})=>k),w=N(t).flatMap(({aofId:k})=>k??[]),A=[Ao(t),...w,...S],b=d?.files.length!==A.
+    length||A.some(k=>!d?.files.includes(k)),R=d&&t.now-d.at>=ik,O=!d||d.epoch!==m||b||y&&r.changes!==d.changes||R,X=d?.epoch!==m||r.offset>d.offset;O&&X&&S.length>=
+    t.plan.minReplicas?(i.push({do:"mark",epoch:m,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:m,offset:r.offset,changes:r.changes+ak,files:A,at:t.now},c=
     "master, position mark written"):l=w.some(k=>!d?.files.includes(k))}let u={maintenance:{role:"master",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
-    p=lk(t)?pS:1e3,f=l||d?.epoch!==s&&ck(t,s)?pS:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function ck(t,e){let{persistent:n,minReplicas:r}=t.
-    plan;return!n||e===void 0?!1:N(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function lk({now:t,plan:e,sentinels:n}){let r=_(n.get(e.nearest),
-    t-fS);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=_(s,t-fS);return o!==void 0&&o.epoch<r.epoch})}function uk(t,{maintenance:e,saved:n},r,s){let o=[],
+    p=uk(t)?pS:1e3,f=l||d?.epoch!==s&&lk(t,s)?pS:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function lk(t,e){let{persistent:n,minReplicas:r}=t.
+    plan;return!n||e===void 0?!1:N(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function uk({now:t,plan:e,sentinels:n}){let r=_(n.get(e.nearest),
+    t-fS);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=_(s,t-fS);return o!==void 0&&o.epoch<r.epoch})}function pk(t,{maintenance:e,saved:n},r,s){let o=[],
     i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:mS,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!tn(r,t.plan.me),p=Gr(t,n.restart)&&!l?
     {...r,isOnDisk:!0}:r,{orders:f,holds:m}=yS(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&De(t)-(c??-1/0)>=
-    1e3/2){let[w,A]=s?[0,"lagging"]:[sk,"in-sync"];f.push({do:"set-priority",value:w}),o.push(g("priority",{value:w,reason:A})),c=t.now}return{memory:{maintenance:{
+    1e3/2){let[w,A]=s?[0,"lagging"]:[ok,"in-sync"];f.push({do:"set-priority",value:w}),o.push(g("priority",{value:w,reason:A})),c=t.now}return{memory:{maintenance:{
     role:"replica",file:m,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function yS({
     persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"\
     set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:[
-    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var pk=3,Cl=1200,fk=4e3,mk=6e4,hk=h({},"no sync is failing");function gS(t,e,n){let{now:r,plan:s}=t,o=E(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
-    o.linkUp||n.isLeading)return hk;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
+    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var fk=3,Cl=1200,mk=4e3,hk=6e4,yk=h({},"no sync is failing");function gS(t,e,n){let{now:r,plan:s}=t,o=E(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
+    o.linkUp||n.isLeading)return yk;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
     if(r<(d.heldUntil??r))return h(d,"waiting before the next full sync");if(o.master===s.me)return h({...d,heldUntil:void 0},"the server has no master");let{tryingSince:c=r,
-    wasSyncing:l=!1}=d,u=l&&!o.syncing,p=(d.failures??0)+Number(u),f=a?!o.syncing&&(u||r-c>=Cl):u&&p>pk,m=P(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
+    wasSyncing:l=!1}=d,u=l&&!o.syncing,p=(d.failures??0)+Number(u),f=a?!o.syncing&&(u||r-c>=Cl):u&&p>fk,m=P(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
     S=(m??0)-(y??0);if(!f&&S<=(d.delayMs?1:s.servers.length+1)){let w={...d,tryingSince:c,failures:p,syncsBefore:y,wasSyncing:o.syncing,heldUntil:void 0};return h(w,
-    "trying to sync",r-c>=Cl?{servers:1e3}:void 0)}return yk(t,{...d,failures:p})}function yk({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(mk,
-    n.delayMs?2*n.delayMs:fk),a=t+i+e.ordinal*Cl;return{...h({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[g("full-sync-dela\
-    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var SS=50,vS=500,gk=3e3;function wS(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=C(t,n.master);if(c===void 0||d<r.epoch||o||
+    "trying to sync",r-c>=Cl?{servers:1e3}:void 0)}return gk(t,{...d,failures:p})}function gk({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(hk,
+    n.delayMs?2*n.delayMs:mk),a=t+i+e.ordinal*Cl;return{...h({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[g("full-sync-dela\
+    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var SS=50,vS=500,Sk=3e3;function wS(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=C(t,n.master);if(c===void 0||d<r.epoch||o||
     !n.isWritable||!x(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=Y(t).
     filter(y=>y.term.epoch===d).length;if(!a.isDurable&&m<a.minReplicas&&i-u<SS)return{...h(l,"waiting for the replicas to join"),again:u+SS-i}}else{let m=(p??u)+vS,
     y=!1;for(let S of t.sentinels.values())y||=(_(S,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"ann\
     ouncing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function bS(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.isDurable||n.master===
     s.ordinal)return Ll;if(E(t)?.role!=="master"){for(let y of i.values())if(_(y,o-vS)?.failoverInProgress)return{...Ll,needs:{own:50}};return Ll}let{since:a,number:d}=e,
     c={allReplicas:100};if(a===void 0){let y={since:o,number:r()};return{...h(y,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:y.number}]}}if(d===
-    void 0||o-a>gk)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:S})=>l.filter(w=>w.leader===
+    void 0||o-a>Sk)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:S})=>l.filter(w=>w.leader===
     y&&w.epoch===S).length>=T(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
     me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=u;return{...h({since:a},"announced the promotion",{sentinels:0}),
     orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:C(t,n.master)})]}}var Ll=h({},"no promotion by a Sen\
     tinel");var ya=2e9;function Ss({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function RS(t){let{incarnation:e,plan:n,sentinel:r,
     sentinels:s}=t;if(!Ss(t)&&e?.record?.phase!=="promoting")return!1;let o=_(s.get(n.nearest),r.since);return o===void 0||o.downAfter===ya}function ga(t){if(!Ss(t))
     return!1;let{now:e,plan:n,sentinel:r,sentinels:s}=t,o=e-j;return n.hasSentinel&&r.state!=="absent"&&!_(s.get(n.nearest),o)||D(t,o).answered<T(n.sentinels.length)}
-    function ES(t,{downAfter:e}){return t.downAfter===ya&&t.monitorsReplica===!0&&t.heardMs<e}var AS=6e4,Sk=400,vk=1e3,wk=500;function xS({isDurable:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-vk,Math.floor(r/2))}function MS(t,e,n){let{plan:r,
+    function ES(t,{downAfter:e}){return t.downAfter===ya&&t.monitorsReplica===!0&&t.heardMs<e}var AS=6e4,vk=400,wk=1e3,bk=500;function xS({isDurable:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-wk,Math.floor(r/2))}function MS(t,e,n){let{plan:r,
     now:s,sentinel:o}=t,i=t.sentinels.get(r.nearest),a=_(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(ES(a,r)&&
-    !n.isNodeLost)return{...h(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=bk(t,e.busyAt,n,a.master,i.viewAt-
-    a.heardMs),l=n.isPatient||d!==void 0?AS:r.downAfter,u=n.isNodeLost?Sk:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is se\
-    t");let{orderedAt:f=-1/0}=e,m=p&&e.isConfirmed||a.downAfter===u&&i.viewAt>=f,y=!m&&(!p||i.viewAt>=f&&s-f>=wk);return{memory:{ms:u,run:o.run,isConfirmed:m,busyAt:d,
-    orderedAt:y?s:f},orders:y?[{do:"set-down-after",ms:u}]:[],needs:{nearest:200},why:`setting down-after to ${u} ms`,log:c}}function bk(t,e,{isMaster:n,own:r},s,o){
+    !n.isNodeLost)return{...h(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=Rk(t,e.busyAt,n,a.master,i.viewAt-
+    a.heardMs),l=n.isPatient||d!==void 0?AS:r.downAfter,u=n.isNodeLost?vk:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is se\
+    t");let{orderedAt:f=-1/0}=e,m=p&&e.isConfirmed||a.downAfter===u&&i.viewAt>=f,y=!m&&(!p||i.viewAt>=f&&s-f>=bk);return{memory:{ms:u,run:o.run,isConfirmed:m,busyAt:d,
+    orderedAt:y?s:f},orders:y?[{do:"set-down-after",ms:u}]:[],needs:{nearest:200},why:`setting down-after to ${u} ms`,log:c}}function Rk(t,e,{isMaster:n,own:r},s,o){
     let{now:i,plan:a,busySince:d}=t,c=d===void 0?"running":Pn(t)?"busy":"unresponsive",l=n?c:L(t,a.servers.indexOf(s))?.server,p=((n?r?.server:l)==="unresponsive"||
     e!==void 0)&&ci(t,r);if(l==="busy"||p){let f=g("busy",{downAfterMs:AS,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===
     void 0?{}:l!=="running"?{log:[g("busy-timeout")]}:o<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var Sa={"read-only":"useless","master-isolated":"useless",unresponsive:"useless","failover-stuck":"useless","monitor-removed":"useless","clock-stepped":"blind",
-    "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},Rk=Object.keys(
-    Sa),Ek=3,Ak=6e5,xk=25e3,OS={sentinels:1e3},kS={sentinels:250,claims:250};function PS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
-    return h(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=Ak&&(i={...i,restarts:0}),
-    r-(i.killedAt??-1/0)<5e3)return h(i,"the local Sentinel was killed");let a=Mk(t,n);return a?Sa[a]==="useless"?Dl(t,i,a):i.restarts>=Ek?ws(i,`${a}: waiting until\
-     the local Sentinel has run for 10 min`):Sa[a]==="blind"&&Ok(t)?Dl(t,i,a):kk(t,i,a):ws({...i,missing:void 0},"the local Sentinel needs no restart")}function Mk({
-    restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return Rk.find(s=>n.includes(s)||r.some(
-    o=>o.reason===s))}function Ok({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&_(n.get(r),t-j)?.subjectivelyDown)}function kk(t,e,n){let{now:r,
-    plan:s}=t,o=Sa[n]!=="working",i=s.sentinels.filter(l=>!Pk(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
-    a.since>=xk;return i.length>0&&!(o&&c)?ws(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,OS):!o&&!c?ws(d,`${n}: waiting until all Sentinels have been \
-    healthy for 25 s`,OS):Ik(t,d,n)}function Pk({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return vs(o,t)||o?.contact==="untrusted";let i=vs(o,t)?o?.view:void 0;
-    return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function Ik(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
+    "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},Ek=Object.keys(
+    Sa),Ak=3,xk=6e5,Mk=25e3,OS={sentinels:1e3},kS={sentinels:250,claims:250};function PS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
+    return h(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=xk&&(i={...i,restarts:0}),
+    r-(i.killedAt??-1/0)<5e3)return h(i,"the local Sentinel was killed");let a=Ok(t,n);return a?Sa[a]==="useless"?Dl(t,i,a):i.restarts>=Ak?ws(i,`${a}: waiting until\
+     the local Sentinel has run for 10 min`):Sa[a]==="blind"&&kk(t)?Dl(t,i,a):Pk(t,i,a):ws({...i,missing:void 0},"the local Sentinel needs no restart")}function Ok({
+    restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return Ek.find(s=>n.includes(s)||r.some(
+    o=>o.reason===s))}function kk({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&_(n.get(r),t-j)?.subjectivelyDown)}function Pk(t,e,n){let{now:r,
+    plan:s}=t,o=Sa[n]!=="working",i=s.sentinels.filter(l=>!Ik(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
+    a.since>=Mk;return i.length>0&&!(o&&c)?ws(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,OS):!o&&!c?ws(d,`${n}: waiting until all Sentinels have been \
+    healthy for 25 s`,OS):Tk(t,d,n)}function Ik({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return vs(o,t)||o?.contact==="untrusted";let i=vs(o,t)?o?.view:void 0;
+    return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function Tk(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
     indexOf(s.nearest)).find(f=>{let m=o.get(f);return m?.contact==="untrusted"||vs(m,r)&&m?.claim?.isHeld});if(i)return ws(e,`${n}: the Sentinel at ${i} restarts f\
     irst`,kS);let a=f=>h({...e,claim:f},`${n}: claiming the next restart`,kS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
     get(s.nearest);if(vs(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:l=r}=d,u=f=>f.claim?.isHeld===!1&&f.
     claim.at>l;return[...o.values()].every(f=>f===c||!vs(f,r)||u(f)&&f.viewAt>l)?Dl(t,e,n):a({...d,shownAt:l})}function vs(t,e){return t?.contact==="answered"&&!Z(t,
     e)}function ws(t,e,n){return t.claim?{...h({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:h(t,e,n)}function Dl({now:t},e,n){let r=e.restarts+ +(e.
     killedAt===void 0&&n!=="read-only");return{...h({...e,restarts:r,killedAt:t},`${n}: killing the local Sentinel`),orders:[{do:"end-sentinel",reason:n}],log:[g("s\
-    entinel-killed",{reason:n})]}}var Tk=1e4,_k=3e3;function IS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?NS(t,e):Nk(t,e):h(e,"no Sentinel in this pod")}function TS({
-    now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=Pl}function Nk(t,e){let{now:n,plan:r,sentinel:s,
+    entinel-killed",{reason:n})]}}var _k=1e4,Nk=3e3;function IS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?NS(t,e):Ck(t,e):h(e,"no Sentinel in this pod")}function TS({
+    now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=Pl}function Ck(t,e){let{now:n,plan:r,sentinel:s,
     sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=_(i,Math.max(s.since,n-2500));if(s.state!=="running"||!a)return h(e,"the local Sentinel does not reply yet",{nearest:200});
     let d=!!(o.hadData||e.sentinel.hadDataRecorded),c=d?{nearest:e.saved.patient?300:1e3}:{nearest:300,replicas:1e3},l={sentinel:e.sentinel,saved:e.saved,why:"the l\
     ocal Sentinel is running",orders:[],needs:c,log:[]};return!d&&a.hasLinkedReplica&&(l.orders.push({do:"set-fact",fact:"had-data",holds:!0}),l.sentinel={...l.sentinel,
-    hadDataRecorded:!0}),l.saved.patient&&Ck(t,a,d,l),{memory:l.sentinel===e.sentinel&&l.saved===e.saved?e:{sentinel:l.sentinel,saved:l.saved},orders:l.orders,needs:c,
-    why:l.why,log:l.log}}function Ck(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&Dk(t,e.master);if(r.why="the local Sentinel has \
+    hadDataRecorded:!0}),l.saved.patient&&Lk(t,a,d,l),{memory:l.sentinel===e.sentinel&&l.saved===e.saved?e:{sentinel:l.sentinel,saved:l.saved},orders:l.orders,needs:c,
+    why:l.why,log:l.log}}function Lk(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&Fk(t,e.master);if(r.why="the local Sentinel has \
     not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||
-    e.epoch>0)&&s-o>=Tk;if(a||!(e.met||d)){r.needs.servers=1e3,a&&Lk(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
-    r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function Lk(t,e){let{masterRepliesSince:n,
-    reconnectAfter:r=_k}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("senti\
-    nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function Dk({servers:t,now:e},n){let r=t.
-    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var Fk=1e4,jk=500;function _S(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
+    e.epoch>0)&&s-o>=_k;if(a||!(e.met||d)){r.needs.servers=1e3,a&&Dk(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
+    r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function Dk(t,e){let{masterRepliesSince:n,
+    reconnectAfter:r=Nk}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("senti\
+    nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function Fk({servers:t,now:e},n){let r=t.
+    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var jk=1e4,$k=500;function _S(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
     return Ss(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?NS(t,e):h(e,"a cutover is pending"),needs:ga(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
     h(e,"no Sentinel runs while the topology is read-only")}function NS(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
     s>=t.sentinel.since&&n-s<5e3?{...h(e,"start requested"),again:100}:r.master!==void 0?CS(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
-    $k(t,va(e,{adoptingSince:o,startedAt:void 0}),o)}function $k(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=Hk(t,i?
-    a:o??n);if(d.asking!==void 0)return i?Fl(e):jl(e,`querying ${d.asking}`,{sentinels:200});let c=D(t,i?a:o??a,s.nearest),l=c.answered===0?Uk(d):void 0;if(l!==void 0)
-    return jl(e,l,{sentinels:500});let u=Wk(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.isDurable&&(p||d.someUnreached);if(f&&i)return Fl(va(e,
-    {adopted:u,seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,Fk)+1e3;return{...Fl(va(e,{adopted:u,seesDown:p,heldUntil:r+m})),log:[g("sentinel-st\
-    art-delayed",{seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return Bk(t,va(e,Vk),u,c.answered)}function Wk(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.
-    epoch??0)?{master:e,epoch:n}:t}function Uk({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Senti\
-    nels do not accept each other's certificates":void 0}function Bk(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.
+    Wk(t,va(e,{adoptingSince:o,startedAt:void 0}),o)}function Wk(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=Vk(t,i?
+    a:o??n);if(d.asking!==void 0)return i?Fl(e):jl(e,`querying ${d.asking}`,{sentinels:200});let c=D(t,i?a:o??a,s.nearest),l=c.answered===0?Bk(d):void 0;if(l!==void 0)
+    return jl(e,l,{sentinels:500});let u=Uk(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.isDurable&&(p||d.someUnreached);if(f&&i)return Fl(va(e,
+    {adopted:u,seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,jk)+1e3;return{...Fl(va(e,{adopted:u,seesDown:p,heldUntil:r+m})),log:[g("sentinel-st\
+    art-delayed",{seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return Hk(t,va(e,qk),u,c.answered)}function Uk(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.
+    epoch??0)?{master:e,epoch:n}:t}function Bk({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Senti\
+    nels do not accept each other's certificates":void 0}function Hk(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.
     max(i,s.leaderEpoch),currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return CS(t,e,n?.master??
     o.servers[0],a,d)}function va(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function jl(t,e,n){return{...h(t,e,n),again:100}}function Fl(t){return jl(t,"delay\
-    ing the start, so that this Sentinel cannot vote twice in one election",{sentinels:jk})}function Hk(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};
+    ing the start, so that this Sentinel cannot vote twice in one election",{sentinels:$k})}function Vk(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};
     for(let r of t.plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=_(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(Z(
     s,t.now))n.someUnreached=!0;else if(rt(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
-    sed"||s.askedAt<e)return{...n,asking:r}}return n}var Vk={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function CS(t,e,n,r,s){let o=t.sentinelState.
+    sed"||s.askedAt<e)return{...n,asking:r}}return n}var qk={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function CS(t,e,n,r,s){let o=t.sentinelState.
     hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r,d=Ss(t)&&{downAfter:ya};return{memory:{sentinel:{...e.sentinel,startedAt:t.
     now,graceSince:void 0},saved:{...e.saved,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i,...d}],needs:{},why:"star\
-    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var qk=4e3;function LS({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.isDurable||!t.hasSentinel||!o?.isLeading)return;let i=_(r.get(t.nearest),Math.max(n.since,
-    e-j));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function DS({now:t},e){return e!==void 0&&t-e>=qk}var Gk=1e3,wa=3e4,Yk=8,ba=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=Kk();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
+    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var Gk=4e3;function LS({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.isDurable||!t.hasSentinel||!o?.isLeading)return;let i=_(r.get(t.nearest),Math.max(n.since,
+    e-j));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function DS({now:t},e){return e!==void 0&&t-e>=Gk}var Yk=1e3,wa=3e4,Kk=8,ba=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=Xk();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
     for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.needs[o];i!==void 0&&
     (a===void 0||i<a)&&(this.needs[o]=i)}return this.why.set(e,n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.again),n.memory}hasOrdered(e){return this.
     orders.some(n=>n.do===e)}reasonOf(e){return this.why.get(e)}logWaiting(e,n,r){if(r===void 0)return n.reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,
-    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=Gk&&e-a>=wa,c=e-(i[0]?.at??s)>=wa;if(!d&&!c)return{
-    reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).slice(0,Yk-1);return{reason:r,since:s,changedAt:o,logged:[
+    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=Yk&&e-a>=wa,c=e-(i[0]?.at??s)>=wa;if(!d&&!c)return{
+    reason:r,since:s,changedAt:o,logged:i};this.log.push(g("waiting",{},r));let l=i.filter(u=>u.reason!==r).slice(0,Kk-1);return{reason:r,since:s,changedAt:o,logged:[
     {reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,why:o,again:i}=this,{reason:a,since:d}=e.waiting;return{memory:e,orders:n,needs:s,log:r,why:o,waiting:a===
-    void 0?void 0:{reason:a,since:d},again:i}}};function Kk(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,claims:void 0,
+    void 0?void 0:{reason:a,since:d},again:i}}};function Xk(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,claims:void 0,
     heartbeat:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function $l(t={}){return{saved:{seenAsMaster:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:Ke,role:{}},failover:{},switchover:{},announcement:{},sentinelPromotion:{},
     start:{},maintenance:{},lag:aa,failoverReadiness:{},pause:{mayBePaused:t.paused??!1},nodeLoss:{},clientRedirect:{},hang:{},disk:{samples:[]},slowMaster:{},suspicion:void 0,
     rejections:{rejectedAt:t.hasSkipped?0:void 0},syncBackoff:{},clockStep:{},sentinel:{hadDataRecorded:!1},sentinelRestart:{restarts:0},downAfter:{},busyLoop:{everyMs:Il,
-    seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function FS(t,e){let n=new ba(e.numbers),r={...e};r.receiving=lS(t,r.receiving,r.member.report,n);let s=uS(t);if(!s){t.plan.hasServer&&(Xk(t,r,n),zk(t,r,n),Qk(t,
-    r,n),Zk(t,r,n)),t0(t,r,n);let i=PS(t,r.sentinelRestart,n0(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",Hg(t,r.clockStep));
-    let o=s?n.reasonOf("phase"):r0(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function Xk(t,e,n){e.lag=n.add("lag",By(t,
+    seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function FS(t,e){let n=new ba(e.numbers),r={...e};r.receiving=lS(t,r.receiving,r.member.report,n);let s=uS(t);if(!s){t.plan.hasServer&&(zk(t,r,n),Jk(t,r,n),Zk(t,
+    r,n),e0(t,r,n)),n0(t,r,n);let i=PS(t,r.sentinelRestart,r0(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",Hg(t,r.clockStep));
+    let o=s?n.reasonOf("phase"):s0(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function zk(t,e,n){e.lag=n.add("lag",By(t,
     e.lag));let r=Jm(t,e.rejections,e.member.report,e.lag);e.rejections=n.add("rejected-commands",r);let s=e.rejections.rejectedAt!==void 0||void 0;s!==e.saved.hasSkipped&&
-    (e.saved={...e.saved,hasSkipped:s});let o=ag(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",o)}function zk(t,e,n){let{report:r}=e.member;
+    (e.saved={...e.saved,hasSkipped:s});let o=ag(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",o)}function Jk(t,e,n){let{report:r}=e.member;
     e.disk=n.add("disk",Ym(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",Cg(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",Fy(t,e.suspicion,r)),e.syncBackoff=
-    n.add("sync-backoff",gS(t,e.syncBackoff,r))}function Jk(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
-    n.epoch,...Zm(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function Qk(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=xl(t,e.pause);let{pausedAt:o}=e.
+    n.add("sync-backoff",gS(t,e.syncBackoff,r))}function Qk(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
+    n.epoch,...Zm(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function Zk(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=xl(t,e.pause);let{pausedAt:o}=e.
     pause;e.nodeLoss=n.add("node-loss",Pg(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,hasVotes:i,cannotSync:e.syncBackoff.delayMs!==void 0,
     fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",jg(t,e.switchover,a));let d=xg(t,e.member);if(d&&s){let w={member:d,
     own:s,switchover:$g(e.switchover,s),isNodeLost:ma(e.nodeLoss)},{failover:A,ballot:b,choice:R}=n.add("failover",eg(t,e.failover,w,n));e.failover=A,(b||R)&&(d={...d,
     ballot:b??d.ballot,choice:R})}let c=e.switchover.stopping!==void 0,l=t.stopRequestedAt!==void 0||c,u=Gr(t,e.saved.restart),p=qo(t,e.saved.restart),f=Vy(t,e.lag,
     s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=Mg(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,isUnloaded:u,hasLostFile:p,replication:f,isSyncHeld:m,skipsRejectedIn:e.
-    saved.skipsRejectedIn,health:Jk(t,e)},n),e.start=n.add("start",Zg(t,e.start)??cm(t,e.start,d));let{report:y}=e.member;if(!y)return;n.add("forced-promotion",Vf(t,
-    y)),e.announcement=n.add("announcement",wS(t,e.announcement,y));let S=bS(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sentinel-promotion",S)}function Zk(t,e,n){
+    saved.skipsRejectedIn,health:Qk(t,e)},n),e.start=n.add("start",Zg(t,e.start)??cm(t,e.start,d));let{report:y}=e.member;if(!y)return;n.add("forced-promotion",Vf(t,
+    y)),e.announcement=n.add("announcement",wS(t,e.announcement,y));let S=bS(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sentinel-promotion",S)}function e0(t,e,n){
     let{nextNumber:r}=n,{report:s}=e.member;if(n.hasOrdered("start-server")){let{substitute:p}=e.start;e.saved={...e.saved,seenAsMaster:!1,skipsRejectedIn:void 0,restart:p&&
     {substitute:p}}}let{role:o}=e.member.role;if(o){let p=o.kind==="follower"&&o.skipsRejected?o.epoch:void 0;p!==e.saved.skipsRejectedIn&&(e.saved={...e.saved,skipsRejectedIn:p})}
-    e.pause=n.add("pause",_g(t,e.pause,e0(e),r));let i=e.pause.mayBePaused;i!==e.saved.paused&&(e.saved={...e.saved,paused:i});let a=s?.isLeading&&!i?s.term.epoch:void 0,
+    e.pause=n.add("pause",_g(t,e.pause,t0(e),r));let i=e.pause.mayBePaused;i!==e.saved.paused&&(e.saved={...e.saved,paused:i});let a=s?.isLeading&&!i?s.term.epoch:void 0,
     d={maintenance:e.maintenance,saved:e.saved},c=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",hS(t,d,a,c)));let l=n.add("re\
     start",um(t,e.saved.restart));l!==e.saved.restart&&(e.saved={...e.saved,restart:l});let u={own:s,isUnloaded:Gr(t,l),hasLostFile:qo(t,l),isStopping:e.switchover.
     stopping!==void 0,needsRepair:eh(t,s)};e.hang=n.add("hang",Yg(t,e.hang,e.saved.seenAsMaster,u)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.add("incar\
-    nation-id",Xg(t,e.incarnationId)))}function e0({switchover:t,member:e}){return ha(t)?"switchover":e.isDeposed?"deposed":void 0}function t0(t,e,n){if(!x(t)){let{
+    nation-id",Xg(t,e.incarnationId)))}function t0({switchover:t,member:e}){return ha(t)?"switchover":e.isDeposed?"deposed":void 0}function n0(t,e,n){if(!x(t)){let{
     sentinel:d,saved:c}=e,l=_S(Nl(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentinel",l));return}e.clientRedirect=n.add("client-redirect",Cy(t,e.clientRedirect));
     let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the \
     other side of the partition may have a master"):IS(Nl(t),r);Object.assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,
     isMaster:i,isNodeLost:ma(e.nodeLoss)};e.downAfter=n.add("down-after",MS(t,e.downAfter,a)),e.sentinelElectedAt=LS(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("\
-    busy-loop",Kg(t,e.busyLoop))}function n0(t,e){if(!x(t))return RS(t)?[]:["read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),
-    TS(t)&&n.push("unresponsive"),DS(t,e.sentinelElectedAt)&&n.push("failover-stuck"),Vg(t,e.clockStep)&&n.push("clock-stepped"),n}function r0(t,e,n){if(!t.plan.hasServer)
+    busy-loop",Kg(t,e.busyLoop))}function r0(t,e){if(!x(t))return RS(t)?[]:["read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),
+    TS(t)&&n.push("unresponsive"),DS(t,e.sentinelElectedAt)&&n.push("failover-stuck"),Vg(t,e.clockStep)&&n.push("clock-stepped"),n}function s0(t,e,n){if(!t.plan.hasServer)
     return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&x(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;
     if(r&&n.reasonOf("start")!==wc)return n.reasonOf("start");if(!(!r&&!bs(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function bs({failover:t,switchover:e}){
     return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var Ra=class{passwordRotation;renewal;staleEntries;clockSkew;memoryLimit;fragmentationGuard;workload;userPasswordRotation;settingsGuard;driver;tasks;constructor(e,n){
@@ -1754,10 +1756,10 @@ data:
     me);return r||n.switchover.current!==void 0||bs(n)}};var Ea=class{observed;within;get lateAt(){return this.observed&&this.within!==void 0?this.observed.lastAt+this.within:Number.POSITIVE_INFINITY}expectWithin(e,n){
     this.within=this.observed&&e!==void 0&&n<this.observed.lastAt+e?e:void 0}received(e){let n=this.within!==void 0&&e<this.lateAt,{lastAt:r=Number.NEGATIVE_INFINITY,
     steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var Rs=Number.NEGATIVE_INFINITY;function jS(){return{contact:"unknown",askedAt:Rs,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:Rs}}function $S(){return{
-    contact:"unknown",askedAt:Rs,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:Rs,vote:void 0,replicas:void 0,replicasAt:Rs,claim:void 0}}var or=5e3,Wl=200,s0=3,Es=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    contact:"unknown",askedAt:Rs,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:Rs,vote:void 0,replicas:void 0,replicasAt:Rs,claim:void 0}}var or=5e3,Wl=200,o0=3,Es=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
-    let o=this.isConnected?s0:this.reconnectDelay(r),i=()=>Math.max(ot(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
+    let o=this.isConnected?o0:this.reconnectDelay(r),i=()=>Math.max(ot(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
     dueAt=i(),s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,connectedOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.connection.connectedSince;
     if(n!==void 0&&e-Math.max(n,o??n)>=or&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
@@ -1768,9 +1770,9 @@ data:
     connection.ask(e.query,n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.poll(e,this.props.now(),r):s==="closed"&&r?this.poll(e,this.props.now(),!1):this.conclude(
     e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,
     connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<or){this.props.changed();return}}else
-    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=o0(r),d=r!=="same"||
+    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=i0(r),d=r!=="same"||
     s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};
-    function o0(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var i0=50,a0=10,d0=50,c0=200,l0=500,u0=2e3,p0=1e3;function f0({state:t,since:e},n,r){return t==="waiting"?l0:t==="running"&&r-e<u0?a0:n===void 0||r-n<p0?d0:c0}var Aa=class{constructor(e){
+    function i0(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var a0=50,d0=10,c0=50,l0=200,u0=500,p0=2e3,f0=1e3;function m0({state:t,since:e},n,r){return t==="waiting"?u0:t==="running"&&r-e<p0?d0:n===void 0||r-n<f0?c0:l0}var Aa=class{constructor(e){
     this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(r)),this.nearest=this.
     sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)]),this.all=[...this.serverPollers,...this.sentinelPollers]}props;servers=new Map;sentinels=new Map;all;serverPollers;sentinelPollers;nearest;own;ownProcess={
     state:"absent",since:-1/0};goneSince;sentinelReconnectMs;get busySince(){return this.own?.seen.busySince}get awaitsLocalReply(){return this.own?.seen.pendingSince!==
@@ -1786,7 +1788,7 @@ data:
     watch":"peer",l),seen:a,queries:r.serverQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:l=>this.localDelay(l),onLost:()=>{
     c.expire("info"),o()}}});return c}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=$S();this.sentinels.set(e,a);let d=n.hasSentinel&&
     e===n.nearest;return new Es({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.
-    sentinelReconnectMs??(d?i0:Wl)})}localDelay(e){return f0(this.ownProcess,this.goneSince,e)}};function WS(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var m0=250,xa=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
+    sentinelReconnectMs??(d?a0:Wl)})}localDelay(e){return m0(this.ownProcess,this.goneSince,e)}};function WS(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var h0=250,xa=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
     {...o,record:i,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
     let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:xn(n),attached:Kt(n,E(n)),lacksSentinel:r},
     o=ga(n)&&{awaitsSentinels:!0};return{version:1,...e,...e.phase==="receiving"&&s,...o,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"\
@@ -1796,14 +1798,14 @@ data:
     n.isSaving=!0,n.unusedId=r.randomId(),r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.
     POSITIVE_INFINITY;if(!e)return this.watches.clear(),this.peers.clear(),r;for(let s of hs(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};
     this.watches.set(s,o),!o.isOpen&&(o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.
-    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+m0),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
+    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+h0),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
     this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var Ma=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
     at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function US(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function BS(t,{member:e,disk:n,
     clockStep:r}){let{plan:s,server:o,sentinels:i,stopRequestedAt:a,isGatewayDown:d,busySince:c}=t,{report:l}=e;if(!l?.hasCaughtUp||!l.term.isWritable||o.state!=="r\
     unning"||a!==void 0||c!==void 0||d||t.now<(r.behindUntil??0))return!1;let u=i.get(s.nearest);if(u?.pendingSince!==void 0||u?.view?.epoch!==l.term.epoch)return!1;
-    let p=L(t,l.term.master,1.2*wt);return p?.isLeading===!0&&p.server==="running"&&Km(t,n)}var y0=4500,Oa=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
-    US(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<y0}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
-    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var g0=100,ka=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
+    let p=L(t,l.term.master,1.2*wt);return p?.isLeading===!0&&p.server==="running"&&Km(t,n)}var g0=4500,Oa=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
+    US(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<g0}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
+    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var S0=100,ka=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
     new Ma(d,c),this.peers=new Aa({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new xa(e.incarnation,()=>this.
     observed,d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,
     restartRequests:this.restartRequests,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=$l(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new Oa;heartbeats=new Ea;agents=new Map;restartRequests=new Map;isDue=!1;pollAt=Number.
@@ -1816,7 +1818,7 @@ data:
     this.changed()}requestRestart(e,n,r){n&&this.restartRequests.set(e,{reason:n,seenAt:r}),(n||this.restartRequests.delete(e))&&this.changed()}reapply(e){let{memory:n}=this;
     this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:{...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{
     host:n,decide:r=FS}=this.props,{observed:s,peers:o}=this,i=n.clock.now();s.now=i,s.realNow=n.clock.realNow();let{wallClockOffset:a=0}=s,d=Math.min(n.observe(s,i),
-    o.tick(i));o.setLocalProcess(s.server),s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<g0;if(e&&c&&
+    o.tick(i));o.setLocalProcess(s.server),s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<S0;if(e&&c&&
     this.mayRest(i)){this.scheduler.rested(i,d),n.decided(),this.poll(i);return}let l=r(s,this.memory);this.decision=l;let{report:u}=l.memory.member,p=u!==void 0&&u!==
     this.memory.member.report;this.memory=l.memory,p&&(n.publish(u),!this.canWait(u)&&this.memory.member.role.pending===void 0&&this.changed());for(let f of l.log)n.
     log(f);for(let f of l.orders)this.execute(f);n.persist(this.memory.saved,s),n.decided(),this.scheduler.decided(l,i,d),this.heartbeats.expectWithin(l.needs.heartbeat,
@@ -1829,11 +1831,11 @@ data:
     host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var Ul=require("node:fs/promises"),zt=require("node:path");var GS=require("node:fs"),Pa=require("node:fs/promises"),ir=require("node:path");var HS=require("node:net");var VS={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1,aliases:{}};function qS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].
     entries()){let l=kt(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(kt(d))??
     a);return{aliases:Object.fromEntries([...s].filter(([a,d])=>a!==d)),isFormer:a=>i.has(a),canonical:a=>s.get(kt(a))??a,like:(a,d)=>a!==void 0&&(0,HS.isIP)(a)===0?
-    o.get(d)??d:d}}function YS(t,e,n,{canonical:r}=VS){let s=(0,ir.join)(t,"sentinel"),{master:o,...i}=Uo(I((0,ir.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:S0(o,
-    I(Jd(t)),n,r),...i,hadData:(0,GS.existsSync)(Fe(t,"had-data"))}}function S0(t,e,n,r){for(let o of(e??"").split(`
+    o.get(d)??d:d}}function YS(t,e,n,{canonical:r}=VS){let s=(0,ir.join)(t,"sentinel"),{master:o,...i}=Uo(I((0,ir.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:v0(o,
+    I(Jd(t)),n,r),...i,hadData:(0,GS.existsSync)(Fe(t,"had-data"))}}function v0(t,e,n,r){for(let o of(e??"").split(`
     `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function KS(t){let e=(0,ir.join)(t,"sentinel");for(let n of await(0,Pa.readdir)(
     e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Pa.rm)((0,ir.join)(e,n),{force:!0})}async function XS(t,e,n){await Promise.all([Q((0,ir.join)(t,"sentinel","sentinel\
-    .conf"),e),Q(Jd(t),v0(n))])}function v0(t){return t.map((e,n)=>`${n} ${e}
+    .conf"),e),Q(Jd(t),w0(n))])}function w0(t){return t.map((e,n)=>`${n} ${e}
     `).join("")}var Ia=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
     setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
     n),l=await(0,Ul.readFile)((0,zt.join)(s.configDir,"redis.conf"),"utf8"),u=vo(s.runDir);H(u);let{password:p,userLines:f}=a.serverAuth(Ah(s)),m={port:s.redisPort,
@@ -1845,13 +1847,13 @@ data:
     passwords:i,accounts:a,tlsStore:d}=this.context,c=(0,zt.join)(s.dataDir,"sentinel"),l=zf({template:await(0,Ul.readFile)((0,zt.join)(s.configDir,"sentinel.conf"),
     "utf8"),bind:xd(s),port:s.sentinelPort,redisPort:s.redisPort,socket:(0,zt.join)(s.runDir,fp),dir:c,masterName:s.masterName,me:o.nearest,servers:o.servers,sentinels:o.
     sentinels,sentinelIds:o.sentinelIds,auth:a.sentinelAuth(),serverLogin:pe("sentinel",i.used),sentinelLogin:pe("sentinel",i.used),tls:d?.config,...n});await XS(s.
-    dataDir,l,o.servers),ay(s.runDir),this.sentinel.order("start",r.token)}};var Hl=require("node:path");var zS=require("node:http");var w0=1e3;function JS(t){let e=AbortSignal.timeout(w0);return new Promise(n=>{(0,zS.request)({...t,path:bu,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    dataDir,l,o.servers),ay(s.runDir),this.sentinel.order("start",r.token)}};var Hl=require("node:path");var zS=require("node:http");var b0=1e3;function JS(t){let e=AbortSignal.timeout(b0);return new Promise(n=>{(0,zS.request)({...t,path:bu,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
     error",()=>{}).once("close",n).end()})}function QS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var ZS=require("node:net");var b0=["ECONNREFUSED","ECONNRESET"];function ev(t,e,n){let r=(0,ZS.connect)({host:t,port:e});r.setTimeout(Er,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
-    n("done")}),r.once("error",({code:s})=>n(b0.includes(s)?"done":"refused"))}var Bl=require("node:fs"),nv=require("node:fs/promises"),rv=require("node:path");var tv=Buffer.alloc(512),R0=["ENOSPC","EDQUOT"],Ta=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await v.open((0,rv.join)(this.dataDir,
+    ed"}}var ZS=require("node:net");var R0=["ECONNREFUSED","ECONNRESET"];function ev(t,e,n){let r=(0,ZS.connect)({host:t,port:e});r.setTimeout(Er,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
+    n("done")}),r.once("error",({code:s})=>n(R0.includes(s)?"done":"refused"))}var Bl=require("node:fs"),nv=require("node:fs/promises"),rv=require("node:path");var tv=Buffer.alloc(512),E0=["ENOSPC","EDQUOT"],Ta=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await v.open((0,rv.join)(this.dataDir,
     "disk-probe"),Bl.constants.O_WRONLY|Bl.constants.O_CREAT,432),await this.file.write(tv,0,tv.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,nv.statfs)(this.
-    dataDir),this.file.sync()]);return e*n<Nc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,R0.includes(e.code)?"refused":
-    "failed"}}};var E0=["CONFIG","SET","appendonly","yes"],_a=class{constructor(e,n,r,s,o,i,a,d,c,l,u,p){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
+    dataDir),this.file.sync()]);return e*n<Nc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,E0.includes(e.code)?"refused":
+    "failed"}}};var A0=["CONFIG","SET","appendonly","yes"],_a=class{constructor(e,n,r,s,o,i,a,d,c,l,u,p){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
     o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.guard=u;this.withServerFsync=p;this.diskProbe=new Ta(e.settings.dataDir),this.markLink=
     new Ae(dn(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;snapshot;guard;withServerFsync;markLink;diskProbe;writeQueue=Promise.
     resolve();flushing;unwritten=new Set;execute(e){this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.
@@ -1859,7 +1861,7 @@ data:
     -sentinel":e=>this.attempt(e.do,()=>this.engines.killSentinel(e.reason==="read-only")),"set-fact":({fact:e,holds:n})=>this.enqueueWrite(`set-fact ${e}`,()=>this.
     setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>H((0,Hl.join)(this.context.settings.runDir,"promote"))),"release-hook":e=>{this.enqueueWrite("request-sn\
     apshot",()=>this.snapshot.request(e.whyNoSnapshot)),this.enqueueWrite(e.do,async()=>nn((0,Hl.join)(this.context.settings.runDir,"hand-over.done"),""))},"enable-\
-    aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(E0)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-r\
+    aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(A0)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-r\
     ole":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),"set-feeder":e=>{this.roles.setFeeder(e,()=>this.mayImport(),n=>this.finish(e.number,n))},"read-positio\
     n":({number:e})=>{this.writeQueue.then(this.readData).then(()=>this.results.set(e,"done"),()=>this.results.set(e,"failed"))},"keep-dump":({file:e,number:n})=>this.
     enqueueWrite("keep-dump",()=>this.keepDump(e,n)),"drop-clients":()=>this.sendToLocal(["CLIENT","KILL","TYPE","normal","SKIPME","yes"]),pause:e=>this.pause(e),probe:({
@@ -1891,7 +1893,7 @@ data:
     `)}finally{(0,Nt.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.running?"running":"abse\
     nt";this.waiting&&(n=this.prepared===this.waiting.token?"waiting":"absent");let r=n==="running"?(0,Ca.basename)(this.running):void 0;n===this.process.state&&r===
     this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function ov(t){let[e,n=""]=(I(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}var A0=5e3,iv="start",Gl=128,av=[4,6,7,8,11].map(t=>Gl+t),x0=Gl+9,Da=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
+    `);return e?{token:e,version:n}:void 0}var x0=5e3,iv="start",Gl=128,av=[4,6,7,8,11].map(t=>Gl+t),M0=Gl+9,Da=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
     isServerConnected=s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new Gn(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new As(d,"redis",a.now(),c=>this.
     prepareServer(c),o),this.sentinel=new As(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Js(d),
     this.saved=this.stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Cr};needsFullSync=!1;sentinelState;stateFile;saved;startedHere;recorder;poll(e){
@@ -1906,7 +1908,7 @@ data:
     !0&&s.token===o;a&&this.waiting.clear(iv);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
     server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
     message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;H((0,La.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
-    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...av,x0].includes(this.redis.lastExit()?.status??
+    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...av,M0].includes(this.redis.lastExit()?.status??
     0);this.needsFullSync=s&&o||(0,ql.existsSync)(Fe(n.dataDir,"skipped"));let i=this.exitedEarly();if(i!==void 0){H((0,La.join)(n.runDir,"promote")),H(We(n.runDir));
     let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(iv,a,"error")}await this.retryUntilSuccess("\
     server",async()=>{await this.volume.ensureWritable();let a=this.failedToLoad(i);a!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let d=this.saved.
@@ -1917,7 +1919,7 @@ data:
     n=e?.data.there?await this.volume.restoreSetAside():void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(g("data-moved-back",{files:n,reason:"\
     server-also-exits-without-them"})));let r={blameless:!0,failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.
     context.settings;await this.retryUntilSuccess("sentinel",async()=>{await uc((0,La.join)(e,"sentinel")),await KS(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
-    await Na(n,{delayMs:A0,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
+    await Na(n,{delayMs:x0,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
     context;return YS(e.dataDir,e.masterName,n.servers,r)}};var dv=require("node:path");var Fa=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
     seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<pc||n?.isPreparing||n?.isLeading)return;H((0,dv.join)(
     this.runDir,"promote")),e.promoteOrdered=!1,this.seen=void 0;let i=s===void 0?"No election was possible.":`Server ${s} has returned.`;this.log(g("order-refused",
@@ -1941,18 +1943,18 @@ data:
     n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,endpointOf:s,tlsStore:o}=this.context,i=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new Ko(
     {topology:`${e.namespace}/${e.topology}`,port:e.peerPort,tls:o&&{context:()=>o.secureContext,optionsFor:a=>s(i[a],e.peerPort).tls,acceptsPlaintext:e.tls?.transition!==
     void 0},hosts:i.map(a=>s(a,e.peerPort).host),detectsNodeLoss:n.detectNodeLoss,passwords:()=>[r.used,...r.accepted===void 0?[]:[r.accepted]],onReport:a=>this.driver.
-    reportReceived(a),onClosed:a=>this.driver.agentDisconnected(a)})}};var M0=["failover-completed","promotion-announced"],$a=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
-    name:e,fields:n}){M0.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
+    reportReceived(a),onClosed:a=>this.driver.agentDisconnected(a)})}};var O0=["failover-completed","promotion-announced"],$a=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    name:e,fields:n}){O0.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
-    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var O0=1e4,k0=100,Wa=class{constructor(e,n,r){this.context=e;this.whenDecided=r;this.clock=e.clock,this.parts=new ja(e,this,n,()=>this.filesChanged(),()=>this.gateway?.
+    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var k0=1e4,P0=100,Wa=class{constructor(e,n,r){this.context=e;this.whenDecided=r;this.clock=e.clock,this.parts=new ja(e,this,n,()=>this.filesChanged(),()=>this.gateway?.
     fsyncs===!0),this.driver=this.parts.driver,this.tasks=this.parts.tasks}context;whenDecided;clock;counters=new $a;tasks;decidedAt=-1/0;electedWith;parts;driver;gateway;rolePasswords;fileCheck=new J(
-    O0);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
+    k0);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="ru\
     nning":gu(this.observed,this.parts.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}async start(){let{hasServer:e,bind:n,
     local:r,gatewayPort:s}=this.context.settings;s!==void 0&&(this.gateway=new Qs(this.context,{host:r,port:s})),vd(this.context.settings.runDir,this.observed.epochRecord),
     this.observed.epochRecord&&this.parts.executor.enqueueWrite("open-record",()=>this.parts.recordFile.prepare()),this.parts.dropStagedFiles(),this.parts.peerNetwork.
     start(),this.watchFiles(),this.driver.runOnce(),e&&await this.parts.peerNetwork.listen(Dt(n))}stop(){return this.parts.restartSnapshot.finish().catch(({message:e})=>this.
-    log(g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new J(k0)};try{(0,xs.watch)(
+    log(g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new J(P0)};try{(0,xs.watch)(
     e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(kd)||this.filesChanged()}).on("error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){
     this.driver.changed()}defer(e){setImmediate(e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(
     n)&&this.pollFiles(e,n),this.parts.promotionRequest.review(e,this.memory.member.report),e.override=this.parts.overrideRequest.review(e,this.memory.member.report);
@@ -1968,17 +1970,17 @@ data:
     let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(
     P(n,e.now-me)?.role)}this.parts.guard.review(),this.memory.member.report&&this.parts.receivedRecorder.update(this.memory.member.report),this.whenDecided()}pollFiles(e,n){
     let{runDir:r}=this.context.settings;this.parts.lifecycle.poll(n);let s=(0,xs.existsSync)((0,Yl.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??
-    n:void 0,e.switchover=np(r,e.realNow)??e.switchover,e.promoteOrdered=(0,xs.existsSync)((0,Yl.join)(r,"promote")),this.parts.overrideRequest.poll()}};var uv=require("node:events"),pv=require("node:net");var Kl=["redis","sentinel","master","replica"],Ua={reason:"the topology is receiving data",certain:!0};function fv(t){let e=t("master");return e?t("replica")?e===Ua?"receiving":e.certain?"none":"unsure":"replica":"master"}var P0=5e3,I0=2e3,T0=1024,_0=/^\n{1,64}$/,
+    n:void 0,e.switchover=np(r,e.realNow)??e.switchover,e.promoteOrdered=(0,xs.existsSync)((0,Yl.join)(r,"promote")),this.parts.overrideRequest.poll()}};var uv=require("node:events"),pv=require("node:net");var Kl=["redis","sentinel","master","replica"],Ua={reason:"the topology is receiving data",certain:!0};function fv(t){let e=t("master");return e?t("replica")?e===Ua?"receiving":e.certain?"none":"unsure":"replica":"master"}var I0=5e3,T0=2e3,_0=1024,N0=/^\n{1,64}$/,
     Ba=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,pv.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=I0,await(0,uv.once)(r.listen({port:e,host:Dt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),P0).unref(),
+    s=>this.accept(s));r.maxConnections=T0,await(0,uv.once)(r.listen({port:e,host:Dt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),I0).unref(),
     this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.listeners)e.destroy()}send(){
-    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>T0?e.destroy():e.write(`${this.lastSent}
-    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>_0.test(n.toString("latin1"))||e.destroy()),this.listeners.
+    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>_0?e.destroy():e.write(`${this.lastSent}
+    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>N0.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var bv=require("node:crypto"),Va=require("node:fs"),qa=require("node:path");var hv=require("node:net");var mv=require("node:path");var ar=class{constructor(e,n){this.users=n;this.path=(0,mv.join)(e,"user-passwords"),this.stored=N0(I(this.path))}users;path;stored;find(e,n){return this.users.
+    `)}};var bv=require("node:crypto"),Va=require("node:fs"),qa=require("node:path");var hv=require("node:net");var mv=require("node:path");var ar=class{constructor(e,n){this.users=n;this.path=(0,mv.join)(e,"user-passwords"),this.stored=C0(I(this.path))}users;path;stored;find(e,n){return this.users.
     find(r=>r.name===n&&r.parts.includes(e))}hashesOf(e){return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=_e(
     r.file);if(s===void 0)return{user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r.id),d=it(s);return d===a?{user:r,changed:!1}:(e[r.
-    id]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(({changed:r})=>r)&&(q(this.path,JSON.stringify(e)),this.stored=e),n}};function N0(t){try{return JSON.
+    id]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(({changed:r})=>r)&&(q(this.path,JSON.stringify(e)),this.stored=e),n}};function C0(t){try{return JSON.
     parse(t??"{}")}catch{return{}}}async function yv(t,e){let{servers:n,sentinels:r,serverPort:s,masterName:o}=t,i=26379,a=Ms(t),d=Ft.load(t.passwordsDir,{}),c=d&&pe("agent",d.used),l=(m,...y)=>Xe(
     {...m,tls:a},y,2500,ze),u=async(m,y)=>Xl(m,y,await l({host:m,port:y},"PING")),p=async m=>{let y={host:m,port:i,...c},S=await l(y,"SENTINEL","GET-MASTER-ADDR-BY-\
     NAME",o),w=S.kind==="reply"?Wn(S.reply):void 0;return w?{...Xl(m,i,await l(w,"PING")),master:bd(w)}:Xl(m,i,S)},f=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all(
@@ -1988,155 +1990,155 @@ data:
     "denied"||s;return{service:r,port:e,problem:o?void 0:Ne(n)}}function Ms(t){if(!t.tls||!Ze(t))return;let{value:e,fault:n}=tr(t.tls.dir,Zn(t,t.tls));if(!e)throw new Error(
     `tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}async function Sv(t,e){let{internalPasswordFile:n,passwordsDir:r}=t,s=jt(t),i=[n,...s.
     map(({file:c})=>c)].map(c=>{let{value:l,fault:u}=_e(c);if(l===void 0)throw new Error(`A new pod could not use ${c}: ${u}.`);return l}),a=Ft.load(r,{}),d=new ar(
-    r,s);return{acceptedFor:await L0(t,s,e),isCurrent:i.includes(e)||a?.used===e,isRotating:a?.accepted!==void 0||s.some(({id:c})=>d.hashesOf(c).length>1)}}async function L0(t,e,n){
+    r,s);return{acceptedFor:await D0(t,s,e),isCurrent:i.includes(e)||a?.used===e,isRotating:a?.accepted!==void 0||s.some(({id:c})=>d.hashesOf(c).length>1)}}async function D0(t,e,n){
     let{local:r,hasServer:s,hasSentinel:o,serverPort:i,sentinelPort:a}=t,d=Ms(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,m)=>{let y=await Xe(
     {host:r,port:l,tls:d},[ro,f,m],2500,ze);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login\
      on port ${l} could not be tested: ${Ne(y)}.`)},p=l===a?"sentinel":"server";for(let{name:f,parts:m}of e)m.includes(p)&&await u(f,n)&&c.add(f);await u("agent",ue(
     n,"agent"))&&c.add("agent")}return[...c]}function Ha({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function vv(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=Ai(t,n),s=e.resolver(
     os(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Ze(t)?s:i,{local:d,serverPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===
-    c?o.redis:o.sentinel).plain}}var wv="cli-password.",D0=6e4;function Rv(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
-    redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??_d,s=F0(t,e,r);for(let{path:a,modifiedAt:d}of Ev(
-    t.runDir,new RegExp(`^${wv}`)))Date.now()-d>D0&&H(a);let o=(0,qa.join)(t.runDir,`${wv}${(0,bv.randomUUID)()}`);nn(o,`${s??""}
-    `);let i=[...j0(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function F0(t,e,n){let r=e==="redis"?"server":"sentinel",s=bp(t,r);
+    c?o.redis:o.sentinel).plain}}var wv="cli-password.",F0=6e4;function Rv(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??_d,s=j0(t,e,r);for(let{path:a,modifiedAt:d}of Ev(
+    t.runDir,new RegExp(`^${wv}`)))Date.now()-d>F0&&H(a);let o=(0,qa.join)(t.runDir,`${wv}${(0,bv.randomUUID)()}`);nn(o,`${s??""}
+    `);let i=[...$0(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function j0(t,e,n){let r=e==="redis"?"server":"sentinel",s=bp(t,r);
     if(!s.includes(n))throw new Error(`User '${n}' cannot log in. Use one of: ${s.join(", ")}.`);if(br(n))return ue(Ld(t),n);let o=jt(t).find(({name:d,parts:c})=>d===
     n&&c.includes(r));if(!o)return;let{value:i,fault:a}=_e(o.file);if(i===void 0)throw new Error(`The password of user '${n}' is not available: ${a}.`);return i}function Ga(t,e,n){
-    let r=e==="redis"?t.serverPort:t.sentinelPort,s=pe(n,Ld(t));return{host:t.local,port:r,tls:Ms(t),...s}}function j0(t,e){let n=e==="redis"&&t.gatewayPort!==void 0,
+    let r=e==="redis"?t.serverPort:t.sentinelPort,s=pe(n,Ld(t));return{host:t.local,port:r,tls:Ms(t),...s}}function $0(t,e){let n=e==="redis"&&t.gatewayPort!==void 0,
     r=Ha(t,e)?.plain??(e==="redis"?t.serverPort:t.sentinelPort),s=["-h",t.local,"-p",String(n?Gs:r)];if(!t.tls||t.tls.transition)return s;let[o]=Ev(t.runDir,/^tls\.[0-9a-f]+$/).
     sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error("The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,qa.join)(o.path,ne[a]);
     return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--key",i("key")]}function Ev(t,e){return(0,Va.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,qa.join)(
-    t,n)).map(n=>({path:n,modifiedAt:(0,Va.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??0}))}var Ya=require("node:os"),eu=require("node:timers/promises");var Av=8e3,$0=128,Pv=/^(agent|sentinel|gateway)-|^diagnose$/;async function Iv(t,e){(0,Ya.setPriority)(Ya.constants.priority.PRIORITY_LOW);let n=["default",cp,...jt(
-    t).map(({name:i})=>i)],r=async i=>{let[a,d]=await Promise.all([W0(i,t),Ov(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:q0(i,new Map(
+    t,n)).map(n=>({path:n,modifiedAt:(0,Va.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??0}))}var Ya=require("node:os"),eu=require("node:timers/promises");var Av=8e3,W0=128,Pv=/^(agent|sentinel|gateway)-|^diagnose$/;async function Iv(t,e){(0,Ya.setPriority)(Ya.constants.priority.PRIORITY_LOW);let n=["default",cp,...jt(
+    t).map(({name:i})=>i)],r=async i=>{let[a,d]=await Promise.all([U0(i,t),Ov(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:G0(i,new Map(
     Object.entries(a.after)),e).then(c=>({server:a,denials:d,scan:c}),({message:c})=>({server:a,denials:d,problem:c}))},[s,o]=await Promise.all([t.hasServer?xv(t,"r\
     edis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?xv(t,"sentinel",i=>Ov(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,denials:[
     ...s.denials,...o]}}async function xv(t,e,n){let r={...Ga(t,e,"diagnostics"),connectTimeoutMs:Av},s=$t.open(r,{limits:ze,setup:[["CLIENT","SETNAME","diagnose"]]});
-    try{return await n(async(...o)=>{let i=await s.send(o,Av);if(i.kind!=="reply")throw new Error(Ne(i));return i.reply})}finally{s.close()}}async function W0(t,e){
-    let n=await Mv(t);await(0,eu.setTimeout)(3e3);let[r,s,o,i]=await Promise.all([Mv(t),t("SLOWLOG","GET",String($0)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),a=re(
+    try{return await n(async(...o)=>{let i=await s.send(o,Av);if(i.kind!=="reply")throw new Error(Ne(i));return i.reply})}finally{s.close()}}async function U0(t,e){
+    let n=await Mv(t);await(0,eu.setTimeout)(3e3);let[r,s,o,i]=await Promise.all([Mv(t),t("SLOWLOG","GET",String(W0)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),a=re(
     r,"server_time_usec",0)/1e6,d=([,,,,l,u])=>!Pv.test(u)&&!l.endsWith(`:${r.get("master_port")}`),c=Wt(String(i)).filter(({field:l})=>!/[SM]/.test(l("flags")));return{
-    before:Object.fromEntries(n),after:Object.fromEntries(r),slowLog:await B0(t,s.filter(d),a),latency:o.map(([l,u,p])=>({event:l,ageSeconds:a-u,ms:p})),hosts:await $i(
+    before:Object.fromEntries(n),after:Object.fromEntries(r),slowLog:await H0(t,s.filter(d),a),latency:o.map(([l,u,p])=>({event:l,ageSeconds:a-u,ms:p})),hosts:await $i(
     c,e),readers:Zl(c.map(Hp).filter(({bytes:l})=>l>0))}}async function Mv(t){let e=z(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
-    startsWith("errorstat_")||U0.test(n)))}var U0=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
-    async function B0(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
+    startsWith("errorstat_")||B0.test(n)))}var B0=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
+    async function H0(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
     l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),S=m!==void 0&&typeof y=="number"?{name:Jl(m),bytes:y}:
     void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:Bd(u)}});return Promise.all(i)}async function Ov(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
     let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=Wt(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||to.some(d=>d===i);return!o||a||s(
     "object")===ro||Pv.test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),
-    ageSeconds:Number(s("age-seconds"))}})}var H0=200,Tv=5,V0=1e3,kv=120;async function q0(t,e,n){let r=[...eo(e)].map(([a,d])=>({db:a,keys:d})),s=new Ql,o=performance.
+    ageSeconds:Number(s("age-seconds"))}})}var V0=200,Tv=5,q0=1e3,kv=120;async function G0(t,e,n){let r=[...eo(e)].map(([a,d])=>({db:a,keys:d})),s=new Ql,o=performance.
     now()+n,i=!0;for(let[a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));
-    let l="0";do{let u=performance.now(),[p,f]=await t("SCAN",l,"COUNT",String(H0)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())
+    let l="0";do{let u=performance.now(),[p,f]=await t("SCAN",l,"COUNT",String(V0)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())
     s.add(d,S,m[y]);l=p,await(0,eu.setTimeout)(performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:Td(e),isComplete:i}}function Jl(t){
-    return t.length>kv?`${t.slice(0,kv)}\u2026`:t}function G0(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Ql=class{largest=[];patterns=new Map;add(e,n,r){
-    if(typeof r!="number")return;let s=G0(n),o=this.patterns.size<V0||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(
+    return t.length>kv?`${t.slice(0,kv)}\u2026`:t}function Y0(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Ql=class{largest=[];patterns=new Map;add(e,n,r){
+    if(typeof r!="number")return;let s=Y0(n),o=this.patterns.size<q0||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(
     o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[Tv-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Jl(n));this.largest=Zl([...d,{db:e,name:Jl(
     n),bytes:r}])}get result(){let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,
-    patterns:Zl(e)}}};function Zl(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,Tv)}var ww=require("node:path");var Ct=require("node:path");var Ka="temp-count.aof",_v="appendonly.aof.2.incr.aof",Y0=`redis.log(redis.LOG_WARNING, '${nh} ' .. redis.call('INFO', 'keyspace'))`,K0=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
-    async function Cv({dataDir:t,runDir:e},n,r){let s=(0,Ct.join)(t,"redis"),o=[...n.match(K0)??[],`port 0
+    patterns:Zl(e)}}};function Zl(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,Tv)}var ww=require("node:path");var Ct=require("node:path");var Ka="temp-count.aof",_v="appendonly.aof.2.incr.aof",K0=`redis.log(redis.LOG_WARNING, '${nh} ' .. redis.call('INFO', 'keyspace'))`,X0=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
+    async function Cv({dataDir:t,runDir:e},n,r){let s=(0,Ct.join)(t,"redis"),o=[...n.match(X0)??[],`port 0
     unixsocket "${(0,Ct.join)(e,"count.sock")}"`,`dir "${s}"
     save ""
     appendonly yes
     appenddirname ${Ka}
-    `];return await Bt((0,Ct.join)(s,Ka),async i=>{await r.write(i);let a=[Sn,_v];await Q((0,Ct.join)(i,_v),Nv("EVAL",Y0,"0")+Nv("SHUTDOWN","NOSAVE","NOW","FORCE")),
+    `];return await Bt((0,Ct.join)(s,Ka),async i=>{await r.write(i);let a=[Sn,_v];await Q((0,Ct.join)(i,_v),Nv("EVAL",K0,"0")+Nv("SHUTDOWN","NOSAVE","NOW","FORCE")),
     await Q((0,Ct.join)(i,he),jn({base:gn,increments:a})),await Q((0,Ct.join)(i,"redis.conf"),o.join(`
     `))}),(0,Ct.join)(s,Ka,"redis.conf")}function Lv(t){return v.rm((0,Ct.join)(t,"redis",Ka),{recursive:!0,force:!0})}function Nv(...t){return`*${t.length}\r
     ${t.map(e=>`$${e.length}\r
     ${e}\r
-    `).join("")}`}var Dv=require("node:path");var X0=/^format-(\d+)$/;async function Xa(t){let e=await v.readdir(t).catch(r=>{if(r.code==="ENOENT"||r.code==="ENOTDIR")return[];throw r}),n=Math.max(...e.map(
-    r=>Number(X0.exec(r)?.[1]??1)));return n>1?n:void 0}async function Fv(t){let e=(0,Dv.join)(t,`format-${1}`);v.existsSync(e)||await Oe(e,!0).catch(()=>{})}var Ja=require("node:fs/promises"),Qa=require("node:path"),Qv=require("node:timers/promises");var z0=3e3;async function dr({local:t,agentPort:e}){return ni({host:t,port:e,path:"/status?refresh",timeout:z0})}var Mn=require("node:path");var za=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(je+_r)),this.checksum=
+    `).join("")}`}var Dv=require("node:path");var z0=/^format-(\d+)$/;async function Xa(t){let e=await v.readdir(t).catch(r=>{if(r.code==="ENOENT"||r.code==="ENOTDIR")return[];throw r}),n=Math.max(...e.map(
+    r=>Number(z0.exec(r)?.[1]??1)));return n>1?n:void 0}async function Fv(t){let e=(0,Dv.join)(t,`format-${1}`);v.existsSync(e)||await Oe(e,!0).catch(()=>{})}var Ja=require("node:fs/promises"),Qa=require("node:path"),Qv=require("node:timers/promises");var J0=3e3;async function dr({local:t,agentPort:e}){return ni({host:t,port:e,path:"/status?refresh",timeout:J0})}var Mn=require("node:path");var za=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(je+_r)),this.checksum=
     Wv([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-_r).toString("latin1")),n=e?this.last.subarray(
-    0,-_r):this.last;if(n.at(-je-1)!==te.end&&!e)throw new G("the dump is truncated");J0(n.subarray(-je),Wv([n.subarray(0,-je)],this.checksum))}};function J0(t,e){if(!t.
-    every(r=>r===0)&&!t.equals(e))throw new G("the dump is damaged: its checksum does not match")}var Q0=0x95ac9329ac4bc9b5n,Os=8,cr=new Int32Array(Os*256),lr=new Int32Array(
-    Os*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^Q0:e>>1n;cr[t]=Number(e>>32n),lr[t]=Number(e&0xffffffffn)}for(let t=256;t<Os*256;t++){
+    0,-_r):this.last;if(n.at(-je-1)!==te.end&&!e)throw new G("the dump is truncated");Q0(n.subarray(-je),Wv([n.subarray(0,-je)],this.checksum))}};function Q0(t,e){if(!t.
+    every(r=>r===0)&&!t.equals(e))throw new G("the dump is damaged: its checksum does not match")}var Z0=0x95ac9329ac4bc9b5n,Os=8,cr=new Int32Array(Os*256),lr=new Int32Array(
+    Os*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^Z0:e>>1n;cr[t]=Number(e>>32n),lr[t]=Number(e&0xffffffffn)}for(let t=256;t<Os*256;t++){
     let[e,n]=[cr[t-256],lr[t-256]];cr[t]=e>>>8^cr[n&255],lr[t]=(n>>>8|e<<24)^lr[n&255]}function jv(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function $v(t,e,n){
     return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function Wv(t,e=Buffer.alloc(
     8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+Os<=o.length;i+=Os){let a=n^jv(o,i),d=r^jv(o,i+4);n=$v(lr,a,d),r=$v(cr,a,d)}for(;i<
-    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^lr[a],r=r>>>8^cr[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var Z0=6,eP=255;function*Uv(t){let e=Z0;for(;e<t.length&&t[e]!==eP;){let{value:n,size:r}=tP(t,e);yield n,e+=r+nP(r)}}function tP(t,e){let n=t[e],r=(o,i)=>({value:t.
+    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^lr[a],r=r>>>8^cr[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var eP=6,tP=255;function*Uv(t){let e=eP;for(;e<t.length&&t[e]!==tP;){let{value:n,size:r}=nP(t,e);yield n,e+=r+rP(r)}}function nP(t,e){let n=t[e],r=(o,i)=>({value:t.
     subarray(e+o,e+o+i),size:o+i}),s=(o,i)=>({value:Buffer.from(String(i)),size:o});if(n<128)return s(1,n);if(n<192)return r(1,n&63);if(n<224){let o=(n&31)<<8|t[e+1];
     return s(2,o>=4096?o-8192:o)}if(n<240)return r(2,(n&15)<<8|t[e+1]);if(n===240)return r(5,t.readUInt32LE(e+1));if(n===241)return s(3,t.readInt16LE(e+1));if(n===242)
     return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new G(`invalid listpack element pref\
-    ix ${n}`)}function nP(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var tu="vectorset",Hv="Delete or convert the key, or use the source's engine.",Bv="Load the module on the target. In a topology, add it to 'modules'.";function rP(t){
-    return JSON.stringify(t.toString("utf8",0,200))}function sP(t,e,n,r=Hv){return new Nr(`${t.name} cannot hold the key ${rP(e)}: it ${n}. ${r}`,e)}function Vv(t,e,n){
-    if(!(t.modules.filter(s=>s===tu==(e===tu)).length>0))throw n?sP(t,n,`has the module type ${e}`,e===tu?Hv:Bv):new Nr(`${t.name} cannot load global module data (s\
-    uch as search indexes) of type ${e}. ${Bv}`)}function*oP(t,e){let n=yield*t.byte();switch(n){case te.database:return{database:yield*t.length()};case te.expiresMs:return{expiresAt:yield*t.time()};case te.expires:
+    ix ${n}`)}function rP(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var tu="vectorset",Hv="Delete or convert the key, or use the source's engine.",Bv="Load the module on the target. In a topology, add it to 'modules'.";function sP(t){
+    return JSON.stringify(t.toString("utf8",0,200))}function oP(t,e,n,r=Hv){return new Nr(`${t.name} cannot hold the key ${sP(e)}: it ${n}. ${r}`,e)}function Vv(t,e,n){
+    if(!(t.modules.filter(s=>s===tu==(e===tu)).length>0))throw n?oP(t,n,`has the module type ${e}`,e===tu?Hv:Bv):new Nr(`${t.name} cannot load global module data (s\
+    uch as search indexes) of type ${e}. ${Bv}`)}function*iP(t,e){let n=yield*t.byte();switch(n){case te.database:return{database:yield*t.length()};case te.expiresMs:return{expiresAt:yield*t.time()};case te.expires:
     return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case te.idle:return{idle:yield*t.length()};case te.frequency:return{frequency:yield*t.byte()};case te.function:
     return{library:yield*t.string()};case te.sizes:return yield*Lt(t,2),{};case te.slotInfo:return yield*Lt(t,3),{};case te.aux:return yield*t.skipString(),yield*t.
-    skipString(),{};case te.moduleData:{let r=yield*Yv(t);return e&&Vv(e,r),yield*Kv(t),{}}default:throw new Bn(`opcode ${n}`)}}var Gv=16,nu=8,iP=new Set([M.string,
-    M.hashZipmap,M.listZiplist,M.setIntset,M.sortedSetZiplist,M.hashZiplist,M.hashListpack,M.sortedSetListpack,M.setListpack]);function*aP(t,e){if(iP.has(e))return yield*t.
-    skipString();if(Jp.includes(e))return yield*cP(t,e,(n,r)=>r);switch(e){case M.list:case M.set:case M.listQuicklist:return yield*ru(t,yield*t.length());case M.hash:
+    skipString(),{};case te.moduleData:{let r=yield*Yv(t);return e&&Vv(e,r),yield*Kv(t),{}}default:throw new Bn(`opcode ${n}`)}}var Gv=16,nu=8,aP=new Set([M.string,
+    M.hashZipmap,M.listZiplist,M.setIntset,M.sortedSetZiplist,M.hashZiplist,M.hashListpack,M.sortedSetListpack,M.setListpack]);function*dP(t,e){if(aP.has(e))return yield*t.
+    skipString();if(Jp.includes(e))return yield*lP(t,e,(n,r)=>r);switch(e){case M.list:case M.set:case M.listQuicklist:return yield*ru(t,yield*t.length());case M.hash:
     return yield*ru(t,2*(yield*t.length()));case M.sortedSetAsText:return yield*Jt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case M.
     sortedSet:return yield*Jt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case M.listQuicklist2:return yield*Jt(t,function*(){yield*t.length(),yield*t.skipString()});default:
     throw new Bn(`value type ${e}`)}}function*Jt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*Lt(t,e){for(let n=e;n>0;n--)yield*t.length()}function*ru(t,e){
-    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var dP="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Yv(t){
-    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>dP[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Kv(t){for(let e=yield*t.length();e!==0;e=
+    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var cP="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Yv(t){
+    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>cP[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Kv(t){for(let e=yield*t.length();e!==0;e=
     yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(8);else if(e===5)yield*t.skipString();else throw new G(
-    `invalid tag ${e} in a module's data`)}function*cP(t,e,n){yield*ru(t,2*(yield*t.length())),yield*Lt(t,3),e>=M.stream2&&(yield*n(M.stream2,Lt(t,5))),yield*Jt(t,()=>lP(
-    t,e,n)),e>=M.stream4&&(yield*n(M.stream4,uP(t)))}function*lP(t,e,n){yield*t.skipString(),yield*Lt(t,2),e>=M.stream2&&(yield*n(M.stream2,Lt(t,1))),yield*Jt(t,function*(){
+    `invalid tag ${e} in a module's data`)}function*lP(t,e,n){yield*ru(t,2*(yield*t.length())),yield*Lt(t,3),e>=M.stream2&&(yield*n(M.stream2,Lt(t,5))),yield*Jt(t,()=>uP(
+    t,e,n)),e>=M.stream4&&(yield*n(M.stream4,pP(t)))}function*uP(t,e,n){yield*t.skipString(),yield*Lt(t,2),e>=M.stream2&&(yield*n(M.stream2,Lt(t,1))),yield*Jt(t,function*(){
     yield*t.skip(Gv+nu),yield*t.length()}),yield*Jt(t,function*(){yield*t.skipString(),yield*t.skip(nu),e>=M.stream3&&(yield*n(M.stream3,t.skip(nu))),yield*qv(t)}),
-    e>=M.stream5&&(yield*n(M.stream5,qv(t)))}function*qv(t){let e=yield*t.length();return yield*t.skip(Gv*e),e>0}function*uP(t){yield*Lt(t,2),yield*Jt(t,function*(){
-    yield*t.skipString(),yield*Jt(t,function*(){yield*t.skipString(),yield*Lt(t,2)})}),yield*Lt(t,2)}var pP=[M.valkeyHashWithTtls,M.hashWithTtls,M.hashListpackWithTtls];
-    function*fP(t,e,n){let r=e===M.valkeyHashWithTtls?0:yield*t.time();if(e===M.hashListpackWithTtls)return mP(yield*t.string(),n);let s=yield*t.length();n.count?.(
+    e>=M.stream5&&(yield*n(M.stream5,qv(t)))}function*qv(t){let e=yield*t.length();return yield*t.skip(Gv*e),e>0}function*pP(t){yield*Lt(t,2),yield*Jt(t,function*(){
+    yield*t.skipString(),yield*Jt(t,function*(){yield*t.skipString(),yield*Lt(t,2)})}),yield*Lt(t,2)}var fP=[M.valkeyHashWithTtls,M.hashWithTtls,M.hashListpackWithTtls];
+    function*mP(t,e,n){let r=e===M.valkeyHashWithTtls?0:yield*t.time();if(e===M.hashListpackWithTtls)return hP(yield*t.string(),n);let s=yield*t.length();n.count?.(
     s);for(let o=s;o>0;o--){let i=e===M.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),d=t.stringNow()??(yield*t.string());if(e===M.hashWithTtls)
-    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function mP(t,e){let n=[...Uv(t)];if(n.length%3!==0)throw new G("a hash has\
+    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function hP(t,e){let n=[...Uv(t)];if(n.length%3!==0)throw new G("a hash has\
      an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var su=class extends jr{*skipString(){yield*(yield*this.
-    peek())===hP?this.string():super.skipString()}},hP=195;async function Xv(t,e){let n=new su,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){sc(yield*n.take(Tr));
-    let a=0;for(let c=yield*n.peek();c!==te.end;c=yield*n.peek())c>=te.lowest?a+=yield*yP(n,c):(yield*gP(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
+    peek())===yP?this.string():super.skipString()}},yP=195;async function Xv(t,e){let n=new su,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){sc(yield*n.take(Tr));
+    let a=0;for(let c=yield*n.peek();c!==te.end;c=yield*n.peek())c>=te.lowest?a+=yield*gP(n,c):(yield*SP(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
     n.position-1;if(d>je)throw new G("the end marker is not at the end");r={...r,isWholeDump:d===je}}let i=o();try{for await(let a of t)if(n.feed(Buffer.from(a)),i.
-    next().done)break;return r}catch(a){if(!(a instanceof G||a instanceof Bn))throw a;return s}}function*yP(t,e){if(e!==te.sizes)return yield*oP(t),0;yield*t.skip(1);
-    let n=yield*t.length();return yield*t.length(),n}function*gP(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===M.module?(yield*Yv(t),yield*Kv(t)):
-    pP.includes(n)?yield*fP(t,n,{field:()=>{}}):yield*aP(t,n),t.position-e===3)throw new G("the dump is filled with zeros")}async function zv(t,e,n){let r=n.map(i=>({end:i,sharedBytes:Math.max(0,i.bytes-ko),bytes:0,isExact:!1})),s=({epoch:i,offset:a,bytes:d})=>{for(let c of r){let l=i-
+    next().done)break;return r}catch(a){if(!(a instanceof G||a instanceof Bn))throw a;return s}}function*gP(t,e){if(e!==te.sizes)return yield*iP(t),0;yield*t.skip(1);
+    let n=yield*t.length();return yield*t.length(),n}function*SP(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===M.module?(yield*Yv(t),yield*Kv(t)):
+    fP.includes(n)?yield*mP(t,n,{field:()=>{}}):yield*dP(t,n),t.position-e===3)throw new G("the dump is filled with zeros")}async function zv(t,e,n){let r=n.map(i=>({end:i,sharedBytes:Math.max(0,i.bytes-ko),bytes:0,isExact:!1})),s=({epoch:i,offset:a,bytes:d})=>{for(let c of r){let l=i-
     c.end.epoch||a-c.end.offset;if(l<0)continue;let u=Math.max(0,d-ko),p=l===0||c.end.hasGap?Math.min(u,c.sharedBytes):0;c.sharedBytes-=p,c.bytes+=u-p,c.isExact||=l===
-    0}},o=new Hn(e,s);for(let i of t)i.path?await o.scan(i.path,i):o.skip(i.end-i.start);return s(o.position),r.map(({bytes:i,isExact:a})=>({bytes:i,isExact:a}))}async function ou(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await ke(t,"",e),c=await vP(r),l=bP(t.path,s,n||e===void 0),u=[...i===
+    0}},o=new Hn(e,s);for(let i of t)i.path?await o.scan(i.path,i):o.skip(i.end-i.start);return s(o.position),r.map(({bytes:i,isExact:a})=>({bytes:i,isExact:a}))}async function ou(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await ke(t,"",e),c=await wP(r),l=RP(t.path,s,n||e===void 0),u=[...i===
     void 0?[]:[`Damage: ${i}.`],...c.report,...l.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The files do not \
     show how up to date they are."],p=jn({base:gn,increments:[Sn]});return{report:u,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(l.unreadableBytes??
     0),hasAllCommands:l.unreadableBytes===0&&!s.some(({isAltered:f})=>f),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,writesAfter:f=>zv(l.parts,e,f),async write(f){
     await Q((0,Mn.join)(f,gn),Jv(c)),await Q((0,Mn.join)(f,Sn),Jv(l)),await Q((0,Mn.join)(f,he),p)}}}async function*Jv({pieces:t}){for(let e of t)yield*Buffer.isBuffer(
-    e)?[e]:at(e.path,e)}async function vP(t){if(t===void 0)return{pieces:Qd(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Mn.basename)(
-    t),{size:n}=await v.stat(t);if(await wP(t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=at(t,{start:0,
+    e)?[e]:at(e.path,e)}async function wP(t){if(t===void 0)return{pieces:Qd(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Mn.basename)(
+    t),{size:n}=await v.stat(t);if(await bP(t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=at(t,{start:0,
     end:await lo(t)}),{end:s,keys:o,announcedKeys:i,isWholeDump:a}=await Xv(r,n);if(o===0)return{pieces:Qd(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat(
     [Buffer.of(te.end),Buffer.alloc(je)]),c=a?`all ${o} keys are readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys \
     are readable. MISSING: ${i-o} keys, and all databases after byte ${s}.`,l=Math.max(n-s-d.length,Math.round((i-o)*(s/o+25)),0);return{pieces:[{path:t,start:0,end:s},
-    d],report:[`${e}: ${c}`],unreadableBytes:l}}async function wP(t,e){let n=new za(Buffer.alloc(je));for await(let r of at(t,{start:0,end:e}))n.add(r);try{return n.
-    check(),!0}catch(r){if(r instanceof G)return!1;throw r}}function bP(t,e,n){let r=[],s=[],o=[],i=!1,a=0;for(let{name:d,size:c,readable:l,hasGap:u,isAltered:p,lostBytes:f,
+    d],report:[`${e}: ${c}`],unreadableBytes:l}}async function bP(t,e){let n=new za(Buffer.alloc(je));for await(let r of at(t,{start:0,end:e}))n.add(r);try{return n.
+    check(),!0}catch(r){if(r instanceof G)return!1;throw r}}function RP(t,e,n){let r=[],s=[],o=[],i=!1,a=0;for(let{name:d,size:c,readable:l,hasGap:u,isAltered:p,lostBytes:f,
     end:m}of e){let y=(0,Mn.join)(t,d),S=n?l.slice(0,1):l,w=i?[]:S.filter(R=>R.start<R.end);for(let R of w)r.push(...R.start>0?[af]:[],{path:y,...R});let A=Math.max(
     c,m+f),b=[{end:0},...w].map((R,O)=>({start:R.end,end:w[O]?.start??A})).filter(R=>R.start<R.end&&R.end-R.start!==Oo.length);s.push(...[...b,...w.map(R=>({path:y,
     ...R}))].sort((R,O)=>R.start-O.start)),a+=b.reduce((R,O)=>R+O.end-O.start,0);for(let R of b)o.push(`${d}: MISSING: the writes in bytes ${R.start} to ${R.end} of\
      ${A}.`);p&&!u?o.push(`${d}: ALTERED: the checksum does not match, so at least one write is wrong.`):b.length===0&&o.push(`${d}: intact.`),i||=n&&b.length>0}return{
-    pieces:r,parts:s,report:o,unreadableBytes:a}}var RP=1.5,ks=100,EP=3e3;async function He(t){let{known:e,memory:n,...r}=Qi(await dr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
+    pieces:r,parts:s,report:o,unreadableBytes:a}}var EP=1.5,ks=100,AP=3e3;async function He(t){let{known:e,memory:n,...r}=Qi(await dr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
     volume yet. See its log.");let{phase:s}=r.incarnation;return{...r,known:e,own:n?.member.report,peers:Object.values(e.agents).map(({report:o})=>o),info:e.server.
     state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function Zv(t,e){let n=await He(t),r=({info:s})=>s?.linkUp&&
-    s.offset<e;for(let s=0;r(n)&&s<EP;s+=ks)await(0,Qv.setTimeout)(ks),n=await He(t);return n}async function Za(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=AP(
-    t,e),d=a?await xP(t,a):await MP(t,e,n),c=d?.epoch?{...d,lineage:r.epochRecord?.term.lineage}:void 0,l=(0,Qa.join)(t.dataDir,"redis"),u=(await zn(l)).map(async({
+    s.offset<e;for(let s=0;r(n)&&s<AP;s+=ks)await(0,Qv.setTimeout)(ks),n=await He(t);return n}async function Za(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=xP(
+    t,e),d=a?await MP(t,a):await OP(t,e,n),c=d?.epoch?{...d,lineage:r.epochRecord?.term.lineage}:void 0,l=(0,Qa.join)(t.dataDir,"redis"),u=(await zn(l)).map(async({
     name:f})=>({name:f,bytes:await rs(l,[f])})),p=s?.term.isWritable?"master":"head";return{state:Wo(JSON.stringify([c,i,o.map(({ordinal:f})=>f)])),server:s?.isLeading?
-    p:r.server.state==="running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:c,kept:await Promise.all(u)}}function AP({
+    p:r.server.state==="running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:c,kept:await Promise.all(u)}}function xP({
     ordinal:t},{known:e,own:n,info:r}){let{epochRecord:s,server:o}=e;if(!s||!r||r.loading||o.run===void 0)return;let{epoch:i=0,stream:a,file:d}=n?.position??sn(s,t,
     {run:o.run,info:r})??{};if(!(!a||r.streamOffset===void 0&&!s.term.isWritable))return{epoch:i,stream:a,isLive:!0,mark:d?.epoch===i?d:void 0,keys:r.keys,findings:[]}}
-    async function xP({dataDir:t},e){let n=await Br(t,await ce(t)).catch(()=>{});return{...e,sourceMark:n}}async function MP(t,{known:{epochRecord:e},own:n,info:r},s){
-    let o=await tw(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await OP(t.dataDir,a),u={file:c,received:l,isOutdated:!1,
+    async function MP({dataDir:t},e){let n=await Br(t,await ce(t)).catch(()=>{});return{...e,sourceMark:n}}async function OP(t,{known:{epochRecord:e},own:n,info:r},s){
+    let o=await tw(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await kP(t.dataDir,a),u={file:c,received:l,isOutdated:!1,
     isSynced:!1},p=e?Ye(e,t.ordinal,u).received:l,f=d.isDamaged||!i.there||n?.position?.isUnreadable,m=r&&!r.loading&&!r.hasStoppedAof&&!f,y=Math.max(1,e?.term.isWritable?
     e.term.epoch:0),S=a.format==="snapshot"?i.position.offset:0,w=i.repair==="shortened"&&i.fault===void 0;return{epoch:p?.epoch??c?.epoch??y,stream:p&&{id:p.id,offset:p.
     offset,since:p.since,bounds:p.bounds},sourceMark:p&&await Br(t.dataDir,a),mark:p?void 0:c??(S>0?{offset:S,bytes:0}:void 0),idleFrom:d.idleFrom,incarnation:Gt(t.
-    dataDir)?.id,forcedIn:e?.term.forcedIn,keys:m?r.keys:void 0,lastWrite:i.repair?void 0:await kP(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,
-    hasAllCommands:d.hasAllCommands,findings:[...w?["MISSING: the writes at the end of a file."]:[],...ew(d)]}}async function OP(t,e){if(!yn(t))return;let n=await ke(
+    dataDir)?.id,forcedIn:e?.term.forcedIn,keys:m?r.keys:void 0,lastWrite:i.repair?void 0:await PP(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,
+    hasAllCommands:d.hasAllCommands,findings:[...w?["MISSING: the writes at the end of a file."]:[],...ew(d)]}}async function kP(t,e){if(!yn(t))return;let n=await ke(
     e,""),r=n.increments.map(s=>s.hasGap?{...s,end:s.size}:s);return No(t,{...n,increments:r})}function ew({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.
     test(e))}async function tw({dataDir:t,persistent:e,snapshots:n},{stopsAtDamage:r}){let s=new Gn(t,e,n),o=Gt(t)?.id,{data:i}=await s.read("",void 0,o),a=i.there?
     await ce(t):s.damagedSource();return a&&{data:i,source:a,plan:await ou(a,nw(t),r)}}function nw(t){let e=Gt(t);return Co(e)??e?.id}async function ur(t,e){let{dataDir:n}=t;
     if(e.copy!==void 0)return ou(await kf(n,e.copy),nw(n),e.stopsAtDamage);let r=await tw(t,e);if(!r)throw new Error("This server has no data files.");return r.plan}
-    async function kP({format:t,path:e}){let n=t==="snapshot"?void 0:(await St(e)).increments.at(-1);return(await(0,Ja.stat)((0,Qa.join)(e,n??""))).mtime.toISOString()}
+    async function PP({format:t,path:e}){let n=t==="snapshot"?void 0:(await St(e)).increments.at(-1);return(await(0,Ja.stat)((0,Qa.join)(e,n??""))).mtime.toISOString()}
     async function rw(t,e){let n=await ur(t,e),r=await(0,Ja.readFile)((0,Qa.join)(t.configDir,"redis.conf"),"utf8"),s=await Cv(t,r,n),{known:o,info:i,workload:a}=await He(
-    t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The server is loading its data.");let d=t.memory-RP*(a?.usedMemory??t.memory);return{
+    t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The server is loading its data.");let d=t.memory-EP*(a?.usedMemory??t.memory);return{
     command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:ew(n)}}var rd=require("node:fs"),dw=require("node:path"),du=require("node:timers/promises");var iw=require("node:timers/promises");var ed=require("node:crypto");function td(t,e){return(0,ed.createHmac)("sha256",e).update(t).digest("hex")}function sw(t,e,n){return td(`switchover ${t} ${e}`,n)}
-    function iu(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,ed.timingSafeEqual)(n,r)}var PP=1e4;async function nd(t,...e){let n=await Xe(t,e,PP);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${Ne(n)}`)}
-    async function Ps(t){return ip(String(await nd(t,"INFO")))}var XY=64*1024;var eK=2**20;var ow=100,IP=6e4;async function aw(t){let e=await Ps(t);await Na(()=>nd(t,"BGSAVE"),{delayMs:ow,timeoutMs:IP});let n=await Ps(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Ps(
+    function iu(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,ed.timingSafeEqual)(n,r)}var IP=1e4;async function nd(t,...e){let n=await Xe(t,e,IP);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${Ne(n)}`)}
+    async function Ps(t){return ip(String(await nd(t,"INFO")))}var zY=64*1024;var tK=2**20;var ow=100,TP=6e4;async function aw(t){let e=await Ps(t);await Na(()=>nd(t,"BGSAVE"),{delayMs:ow,timeoutMs:TP});let n=await Ps(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Ps(
     t))await(0,iw.setTimeout)(ow);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var cw=3e4,au="another recovery is running on this server.";function be(t){return new Error(`Nothing was done, because ${t}`)}async function lw(t,e,n){let r=await He(
     t),{own:s,known:o,isWritable:i,isCandidate:a}=r,{state:d,data:c}=await Za(t,r,n);if(d!==e)throw be("the data or the set of running pods has changed. Run the com\
-    mand again.");if(i&&!a&&(_P(r)||o.server.state!=="waiting"))throw be("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&Vr(s,Is(r).slice(
+    mand again.");if(i&&!a&&(NP(r)||o.server.state!=="waiting"))throw be("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&Vr(s,Is(r).slice(
     1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await ur(t,n):void 0;return pw(t,r,u,!c)}async function uw(t,e){if(!t.persistent)
     throw be("a topology without persistence cannot keep its current data.");let n=await He(t),r=await ur(t,e);if(t.snapshots&&n.info?.keys&&!await aw(Ga(t,"redis",
     "agent")))throw be("the server could not save its current data. Free space on its volume.");return pw(t,n,r,!1)}async function pw(t,e,n,r){let{runDir:s,dataDir:o}=t,
     i=()=>(0,rd.existsSync)(We(s));if(i())throw be(au);e.own?.server==="recovering"?await cu(t):await mw(t,e);let a=Math.max(0,...Is(e).map(({term:c})=>c.epoch));await(n?
-    TP(t,n,a):Fo(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!Yf(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
+    _P(t,n,a):Fo(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!Yf(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
     void 0}))throw be(au);if(e.isWritable)return a;if(await vw(t,({own:c})=>c?.hasOverride||!i()),!i())throw be("the data or the set of running pods has changed. Ru\
-    n the command again.");return a}function TP(t,e,n){return Wf(t.dataDir,async r=>{if(await e.write(r),fw(await He(t),n)!==void 0)throw be("a master was elected i\
+    n the command again.");return a}function _P(t,e,n){return Wf(t.dataDir,async r=>{if(await e.write(r),fw(await He(t),n)!==void 0)throw be("a master was elected i\
     n the meantime. Run the command again.");if((0,rd.existsSync)(We(t.runDir)))throw be(au)})}function fw(t,e){return Is(t).map(({term:r})=>r).find(r=>r.isWritable&&
-    r.epoch>e&&r.master!==void 0)?.master}function _P(t){return Is(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function Is({own:t,peers:e}){return t?[t,...e.filter(
+    r.epoch>e&&r.master!==void 0)?.master}function NP(t){return Is(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function Is({own:t,peers:e}){return t?[t,...e.filter(
     n=>gt(n,t.term.lineage))]:[]}async function mw(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await gv(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
     servers.length,"agents"];if(!(s>o/2))throw be(`only ${s} of ${o} ${i} reply, and a promotion needs a majority. Start the other pods, if necessary with empty vol\
     umes.`)}async function hw(t){(await He(t)).incarnation?.phase==="receiving"&&H(We(t.runDir))}async function yw(t,e,n){let r=performance.now()+(n?0:cw);for(let s=!0;s;await(0,du.setTimeout)(
@@ -2157,7 +2159,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-agent-37b011aa
+  name: development-agent-e5d07751
 data:
   agent.cjs.part3: |
     "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function gw(t,e){let n=await He(t),{phase:r,attached:s,
@@ -2170,8 +2172,8 @@ data:
     pted the request. See its log.");await(0,du.setTimeout)(ks)}}async function bw(t,e){let[n="",r]=e.filter(a=>!a.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>Za(t,await Zv(t,Number(
     r??0)),s),"count-writes":async()=>(await ur(t,s)).writesAfter(JSON.parse(`${r}`)),"prepare-count":()=>rw(t,{...s,copy:r}),"end-count":()=>Lv(t.dataDir),choose:()=>lw(
     t,`${r}`,s),restore:()=>uw(t,{...s,copy:`${r}`}),withdraw:()=>hw(t),result:()=>yw(t,Number(r),e.includes("--chosen")),"end-import":()=>gw(t,e.includes("--incomp\
-    lete")),admit:()=>cu(t),delete:()=>NP(t,`${r}`)};if(!Object.hasOwn(o,n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);let[i]=Ot({unmet:{
-    newerFormat:await Xa(t.dataDir)}});if(i)throw new Error(`${i.message} Apply the newer release first.`);return await o[n]?.()??{}}async function NP({dataDir:t},e){
+    lete")),admit:()=>cu(t),delete:()=>CP(t,`${r}`)};if(!Object.hasOwn(o,n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);let[i]=Ot({unmet:{
+    newerFormat:await Xa(t.dataDir)}});if(i)throw new Error(`${i.message} Apply the newer release first.`);return await o[n]?.()??{}}async function CP({dataDir:t},e){
     if(!(await zn((0,ww.join)(t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await Rt(t,e)}var Ew=require("node:crypto"),Aw=require("node:path"),xw=require("node:timers/promises");async function Mw(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Ew.randomUUID)(),
     o=(0,Aw.join)(t.runDir,Xs);if(!zs(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
     now();for(;performance.now()-i<4e4;){await(0,xw.setTimeout)(250);let d=(await dr(t).then(Qi,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
@@ -2181,24 +2183,24 @@ data:
     e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),
     e}};function Ow(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Vu(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
     e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Wo(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var lu=require("node:timers/promises");function kw(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var LP=32,DP=kw("agent",process.stderr);function Ie(t){DP({event:t.name,...t.fields,message:Yp(t)})}var od=class{constructor(e,n=Ie){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
+    `)}}var DP=32,FP=kw("agent",process.stderr);function Ie(t){FP({event:t.name,...t.fields,message:Yp(t)})}var od=class{constructor(e,n=Ie){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
     waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<
-    wa)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.size>LP&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},
-    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var Pw=500,FP="the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password \
-    within two minutes",jP="the internal password is missing. Create the Secret of internalSecret (NAME-internal-auth by default) with the keys 'password' and 'veri\
-    fication'. With standbyOf, copy it from the other site";async function Iw(t,e){for(let{id:n,file:r}of t.users.filter(({name:s})=>s==="default"))await _w(r,FP,e,
-    ({value:s})=>s??t.hashesOf(n)[0])}function Tw(t,e){let n=r=>Ft.load(t.passwordsDir,r);return _w(t.internalPasswordFile,jP,e,n)}async function _w(t,e,n,r){for(;;){
+    wa)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.size>DP&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},
+    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var Pw=500,jP="the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password \
+    within two minutes",$P="the internal password is missing. Create the Secret of internalSecret (NAME-internal-auth by default) with the keys 'password' and 'veri\
+    fication'. With standbyOf, copy it from the other site";async function Iw(t,e){for(let{id:n,file:r}of t.users.filter(({name:s})=>s==="default"))await _w(r,jP,e,
+    ({value:s})=>s??t.hashesOf(n)[0])}function Tw(t,e){let n=r=>Ft.load(t.passwordsDir,r);return _w(t.internalPasswordFile,$P,e,n)}async function _w(t,e,n,r){for(;;){
     let s=_e(t),o=r(s);if(o!==void 0)return o;s.missing?n.set("agent",e):n.set("agent",`password: ${s.fault}`,"error"),await(0,lu.setTimeout)(Pw)}}async function Nw(t,e){
     let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=tr(n.dir,Zn(t,n));if(o)return t.exporter!==void 0&&Ze(t)&&!Ay(o,s)&&Ie(W(`certifica\
     te: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new xi({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"e\
     rror"),await(0,lu.setTimeout)(Pw)}}var Bw=require("node:timers/promises");function F(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ve(t,e,n){return{...F(t,e,n),type:"counter"}}function uu(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
-    ([a,d,c=""])=>`${t}${r}${c}${$P(a)} ${d}`)]).join(`
+    ([a,d,c=""])=>`${t}${r}${c}${WP(a)} ${d}`)]).join(`
     `)}
-    `}function Qt(t){return t?1:0}function $P(t){let e=Object.entries(t).map(([n,r])=>`${n}="${WP(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function WP(t){return t.
+    `}function Qt(t){return t?1:0}function WP(t){let e=Object.entries(t).map(([n,r])=>`${n}="${UP(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function UP(t){return t.
     replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function Cw(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=D(e,i-me);return uu("redis_sentinel_agent_",[Dw(),Fw(o),...o.workload?
-    BP(o.workload):[],...e.plan.hasServer?HP(t):[],...UP(e.incarnation?.record),F("sentinels_reachable","Number of Sentinels that have reported a master in the last\
+    HP(o.workload):[],...e.plan.hasServer?VP(t):[],...BP(e.incarnation?.record),F("sentinels_reachable","Number of Sentinels that have reported a master in the last\
      five seconds.",d.answered),F("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",d.master===void 0?0:d.votes),
-    F("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...jw(qP(t)),F("last_switchover_seconds","How long writes were\
+    F("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...jw(GP(t)),F("last_switchover_seconds","How long writes were\
      paused in the last switchover.",id(n.switchover.lastMs)),Ve("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.
     failovers),F("last_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?[[{reason:r.
     lastFailover.reason},r.lastFailover.at/1e3]]:[]),F("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",id(n.failover.
@@ -2207,51 +2209,51 @@ data:
     "decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),F("certificate_expires_timest\
     amp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),F("resident_memory_bytes","Resident memory of the agent.",process.
     memoryUsage.rss())])}function Lw(t,e,n){return uu("redis_sentinel_agent_",[Dw(),Fw(t),...jw([...e].map($w(n)))])}function Dw(){return F("build_info","Always 1. \
-    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function UP(t){return[F("phase","1 for the topology's current phase (such as ac\
+    The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function BP(t){return[F("phase","1 for the topology's current phase (such as ac\
     tive), otherwise 0. Read from this pod's volume.",Jo.map(e=>[{phase:e},Qt(t?.phase===e)])),F("load_failed","Whether importing the topology's data has failed.",Qt(
     t?.phase==="receiving"&&t.load?.state==="failed"))]}function Fw(t){let e=new Map(Ot(t).map(({type:n,reason:r})=>[n,r]));return F("condition","Whether the condit\
-    ion in the type label is true for this pod. If so, the reason label names the cause.",Cc.map(n=>[{type:n,reason:e.get(n)??""},Qt(e.has(n))]))}function BP({usedMemory:t,
+    ion in the type label is true for this pod. If so, the reason label names the cause.",Cc.map(n=>[{type:n,reason:e.get(n)??""},Qt(e.has(n))]))}function HP({usedMemory:t,
     maxmemory:e,clients:n,counters:r}){return[F("server_memory_used_bytes","Memory that counts towards maxmemory.",t),F("server_maxmemory_bytes","The maxmemory sett\
     ing of the server.",e),F("server_clients","Number of connections that count towards maxclients.",n),Ve("server_commands_total","Number of commands that the serv\
     er has executed.",r.commands),Ve("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),Ve("server_cpu_seconds_total","CPU time of th\
     e server's main thread.",r.cpuSeconds),Ve("server_errors_total","Number of error replies.",r.errors),Ve("server_evicted_keys_total","Number of keys evicted beca\
     use of maxmemory.",r.evictedKeys),Ve("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was \
-    exceeded.",oi.map(s=>[{limit:s},r[s]]))]}function HP({observed:t,memory:e,counters:n,facts:r,now:s}){let{volume:o,clockAheadMs:i,memoryLimit:a}=r,d=P($(t),s-me);
+    exceeded.",oi.map(s=>[{limit:s},r[s]]))]}function VP({observed:t,memory:e,counters:n,facts:r,now:s}){let{volume:o,clockAheadMs:i,memoryLimit:a}=r,d=P($(t),s-me);
     return[F("server_up","Whether the server of this pod replies.",Qt(d!==void 0)),F("server_role","1 if this pod's server has the role in the role label, otherwise\
      0.",[[{role:"master"},Qt(d?.role==="master")],[{role:"replica"},Qt(d?.role==="replica")]]),F("server_master_since_timestamp_seconds","Unix time at which this a\
     gent first observed the server of this pod as master.",id(n.masterSince)),F("server_link_up","Whether the replica is connected to its master.",Qt(d?.role==="rep\
-    lica"&&d.linkUp)),F("server_offset_bytes","The replication offset of the server.",d?.offset),...VP(e.lag,d),Ve("server_unresponsive_total","Number of times that\
+    lica"&&d.linkUp)),F("server_offset_bytes","The replication offset of the server.",d?.offset),...qP(e.lag,d),Ve("server_unresponsive_total","Number of times that\
      the server was unresponsive for at least half a second.",n.silences),F("server_longest_unresponsive_seconds","The longest period for which the server was unres\
     ponsive.",n.longestSilenceMs/1e3),F("server_clock_ahead_seconds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",id(i)),
     F("server_memory_limit_bytes","Memory limit of the server container.",a?.limit),F("volume_size_bytes","Size of the data volume.",o?.size),F("volume_available_by\
-    tes","Free space on the data volume.",o?.available)]}function VP(t,e){if(e?.role!=="master")return[];let n=t.replicas.filter(({isOnline:s})=>s),r=s=>n.map(o=>[{
+    tes","Free space on the data volume.",o?.available)]}function qP(t,e){if(e?.role!=="master")return[];let n=t.replicas.filter(({isOnline:s})=>s),r=s=>n.map(o=>[{
     ordinal:String(o.ordinal)},s(o)]);return[F("replicas_in_sync","Number of connected replicas whose lag is within the limit.",n.filter(({isAcknowledging:s,isLagging:o})=>s&&
     !o).length),F("replica_lag_seconds","Age of the oldest write that each replica lacks.",r(({lagMs:s})=>s/1e3)),F("replica_behind_bytes","Bytes of the replication\
      stream that each replica has not acknowledged.",r(s=>Math.max(0,e.offset-s.offset)))]}function jw(t){return[F("waiting","1 for each component of this pod that \
     is waiting, with the reason as a label.",t.map(([e])=>[e,1])),F("waiting_seconds","How long a component of this pod has been waiting. A change of reason does no\
-    t reset it.",t)]}function qP({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map($w(n))}function $w(t){return([e,{reason:n,
-    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function id(t){return t===void 0?void 0:t/1e3}function Ww(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return GP(t,e);if(t==="sentinel")return Zt(zP(e,r));let o=Zt(KP(e,r));
-    return o?{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"}:t==="redis"?Zt(XP(e,n)):t==="master"?JP(e,n,r):QP(e,n,r)}function GP(t,e){let{plan:n,servers:r}=e;
-    if(t==="sentinel"||t==="replica"&&YP(e))return;if(t!=="redis")return Ua;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:Zt(`the server does n\
-    ot reply (${s})`)}function YP(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?
-    !1:!n.loading&&(Eo(n)||lt(t))}function KP({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
+    t reset it.",t)]}function GP({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map($w(n))}function $w(t){return([e,{reason:n,
+    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function id(t){return t===void 0?void 0:t/1e3}function Ww(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return YP(t,e);if(t==="sentinel")return Zt(JP(e,r));let o=Zt(XP(e,r));
+    return o?{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"}:t==="redis"?Zt(zP(e,n)):t==="master"?QP(e,n,r):ZP(e,n,r)}function YP(t,e){let{plan:n,servers:r}=e;
+    if(t==="sentinel"||t==="replica"&&KP(e))return;if(t!=="redis")return Ua;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:Zt(`the server does n\
+    ot reply (${s})`)}function KP(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?
+    !1:!n.loading&&(Eo(n)||lt(t))}function XP({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
     "answered")return`the server does not reply (${r?.contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>me)return`the server has not replied for ${Math.round((n-o)/
     1e3)} s`;if(s.loading)return"the server is loading data from disk or from a full sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving \
-    a full sync":void 0:`the replica has no link to its master ${s.master}`}function XP({plan:t,servers:e},{member:n}){let r=e.get(t.me)?.info;return!t.isDurable||r?.
+    a full sync":void 0:`the replica has no link to its master ${s.master}`}function zP({plan:t,servers:e},{member:n}){let r=e.get(t.me)?.info;return!t.isDurable||r?.
     role!=="replica"?void 0:r.isOnDisk===!1?"the replica has not written its data to disk yet":n.report?.replication?.lagging.includes(t.ordinal)?"the lag exceeds m\
-    axLag":void 0}function zP({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.contact!==
+    axLag":void 0}function JP({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.contact!==
     "answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>me?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===
-    ""?"the Sentinel reports no master":void 0}function JP(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return pr("the server is a replica");if(ha(
+    ""?"the Sentinel reports no master":void 0}function QP(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return pr("the server is a replica");if(ha(
     e.switchover))return pr("a switchover is in progress");if(e.member.isDeposed)return pr("another master is being elected");let s=D(t,n-me),o=T(r.sentinels.length);
     if(s.answered<o)return Zt(`${s.answered} of ${r.sentinels.length} Sentinels reply, and ${o} are required`);if(s.master===void 0)return Zt("the Sentinels report \
     two masters");if(s.master!==r.me)return pr(`the Sentinels report ${s.master} as master`);if(!(s.votes>=o))return Zt(`only ${s.votes} of ${r.sentinels.length} Se\
-    ntinels report this server as master`)}function QP(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return pr("the server is the master");
+    ntinels report this server as master`)}function ZP(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return pr("the server is the master");
     if(e.member.report?.replication?.lagging.includes(r.ordinal))return pr("the lag exceeds maxLag");let o=D(t,n-me).master;return o===s.master?void 0:Zt(`the repli\
     ca replicates from ${s.master}, but the Sentinels report ${o} as master`)}function pr(t){return{reason:t,certain:!0}}function Zt(t){return t===void 0?void 0:{reason:t,
-    certain:!1}}var ZP=3e4,eI={reason:"the pod does not accept clients yet",certain:!1};function Hw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
-    reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),l=c?t.realNow()-c.decidedAt:0;return l>ZP?`no decision for ${Math.round(l/1e3)} s`:
+    certain:!1}}var eI=3e4,tI={reason:"the pod does not accept clients yet",certain:!1};function Hw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
+    reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),l=c?t.realNow()-c.decidedAt:0;return l>eI?`no decision for ${Math.round(l/1e3)} s`:
     void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let l=a();if(!l)return{reason:d(),certain:!1};let u=Ww(c,l.observed,l.memory,t.now());if(c==="sentinel"&&!x(
-    l.observed))return u;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return u??(p?.isOpen===!1?eI:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
+    l.observed))return u;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return u??(p?.isOpen===!1?tI:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
     context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,Bw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:l}=s;
     if(!c)return Lw({unmet:l},e.reasons,t.realNow());let{observed:u,memory:p,decision:f,counters:m}=c,y={...Uw(c,r),unmet:l};return Cw({observed:u,memory:p,decision:f,
     counters:m,clock:t,facts:y,waiting:e.reasons,now:t.now()})},status(){let c=a(),{unmet:l,isTestingSentinel:u}=s;if(!c)return{version:Ji,conditions:Ot({unmet:l}),
@@ -2261,104 +2263,104 @@ data:
     f.switchover.stopping!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:bs(f),why:{...Object.fromEntries(y??[]),password:A,staleVotes:c.
     tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(R=>[R.of,R.status]))},...c.tasks.renewal&&{certificate:c.tasks.renewal.
     status},passwords:c.tasks.passwordStates,settingChanges:b.settingChanges,needs:S,known:{...p,servers:Object.fromEntries(p.servers),sentinels:Object.fromEntries(
-    p.sentinels)},memory:f}}}}var tI={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function Uw(t,e){let{observed:n,memory:r,
-    clock:s,tasks:o}=t,i=E(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?tI:void 0),{minReplicas:u}=n.plan,p=t.gateway?.
-    refusedAt;return{master:i?.role==="master"?{replicasInSync:rI(n,i),minReplicas:u,refusal:l}:void 0,replication:i?.role==="master"?nI(n,r):void 0,workload:i&&o.workload?.
+    p.sentinels)},memory:f}}}}var nI={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function Uw(t,e){let{observed:n,memory:r,
+    clock:s,tasks:o}=t,i=E(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?nI:void 0),{minReplicas:u}=n.plan,p=t.gateway?.
+    refusedAt;return{master:i?.role==="master"?{replicasInSync:sI(n,i),minReplicas:u,refusal:l}:void 0,replication:i?.role==="master"?rI(n,r):void 0,workload:i&&o.workload?.
     history.status(s.now()),gatewayRefusedSecondsAgo:p===void 0?void 0:(s.now()-p)/1e3,volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.
     now()-c.since)/1e3},clockStep:a&&{ms:a.ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.
     bytes,maxmemoryLoweredFrom:o.fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?
-    o.workload?.rejected.names:void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function nI(t,{lag:e}){return{lagging:e.
-    replicas.filter(({isLagging:n})=>n),limitMs:da(t.plan),serversWithoutAgent:ig(t,e),failoverObstacle:pl(t,e)}}function rI({plan:t},{replicas:e}){return e.filter(
-    ({online:n,lagMs:r})=>n&&r<=da(t)).length}var sI=200,oI=er+100;function Vw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>dI(d,n.incarnation(),r),i=({request:d})=>uI(d,n.switchover()),a=()=>({
+    o.workload?.rejected.names:void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function rI(t,{lag:e}){return{lagging:e.
+    replicas.filter(({isLagging:n})=>n),limitMs:da(t.plan),serversWithoutAgent:ig(t,e),failoverObstacle:pl(t,e)}}function sI({plan:t},{replicas:e}){return e.filter(
+    ({online:n,lagMs:r})=>n&&r<=da(t)).length}var oI=200,iI=er+100;function Vw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>cI(d,n.incarnation(),r),i=({request:d})=>pI(d,n.switchover()),a=()=>({
     status:200,body:ky(n.status()),contentType:"application/json"});return Mm({port:t,host:Dt(e),certificate:s,signedPost:{[qt]:o,[Lg]:i},get:{[qt]:o,"/livez":()=>ei(
-    n.livez()),"/startedz":()=>ei(n.startedz()),"/readyz":d=>iI(d,n),"/metrics":()=>n.refresh(sI).then(()=>Om(n.metrics())),"/status":({query:d})=>d.has("refresh")?
-    n.refresh(oI).then(a):a()}})}function iI({query:t},e){let n=Kl.find(r=>r===t.get("of"));return n?ei(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Kl.
-    join(", ")}, got '${t.get("of")??""}'`}}var aI=2e3;async function dI({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not ins\
-    pected its volume yet."};if(t.method==="POST")return cI(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,aI,t.socket),
-    ti(s.status)}async function cI(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>Yr)return{status:413,body:`The request body must not exceed ${Yr}\
-     bytes.`};try{let{text:r,value:s}=await zr(t);if(!lI(r,String(t.headers[zo]),n))return{status:401,body:"The signature is invalid. Sign the request body with the\
+    n.livez()),"/startedz":()=>ei(n.startedz()),"/readyz":d=>aI(d,n),"/metrics":()=>n.refresh(oI).then(()=>Om(n.metrics())),"/status":({query:d})=>d.has("refresh")?
+    n.refresh(iI).then(a):a()}})}function aI({query:t},e){let n=Kl.find(r=>r===t.get("of"));return n?ei(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Kl.
+    join(", ")}, got '${t.get("of")??""}'`}}var dI=2e3;async function cI({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not ins\
+    pected its volume yet."};if(t.method==="POST")return lI(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,dI,t.socket),
+    ti(s.status)}async function lI(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>Yr)return{status:413,body:`The request body must not exceed ${Yr}\
+     bytes.`};try{let{text:r,value:s}=await zr(t);if(!uI(r,String(t.headers[zo]),n))return{status:401,body:"The signature is invalid. Sign the request body with the\
      internal password."};let o=Cm(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...ti(i),status:409}:{...ti(i),status:i.phase==="promoting"?202:
-    200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function lI(t,e,{used:n,accepted:r=n}){return[n,r].some(s=>iu(e,td(t,s)))}async function uI(t,e){
-    if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await zr(t);return pI(n,String(t.headers[zo]),e)?zs(e.settings.runDir,Od(r))?{status:202,
+    200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function uI(t,e,{used:n,accepted:r=n}){return[n,r].some(s=>iu(e,td(t,s)))}async function pI(t,e){
+    if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await zr(t);return fI(n,String(t.headers[zo]),e)?zs(e.settings.runDir,Od(r))?{status:202,
     body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The signature is invalid. Check\
-     the Job's password."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function pI(t,e,{settings:n,passwords:r,userPasswords:s}){
+     the Job's password."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function fI(t,e,{settings:n,passwords:r,userPasswords:s}){
     let{used:o,accepted:i=o}=r;return[it(o),it(i),...s.hashesOf(lp)].some(d=>iu(e,sw(n.topology,t,d)))}var ad=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){
     let{promise:s,resolve:o}=Promise.withResolvers(),i=()=>e()&&o();this.checks.add(i),r.once("close",o),await Dp(n,s),this.checks.delete(i)}recheck(){for(let e of this.
-    checks)e()}};var Qw=require("node:fs"),_s=require("node:path"),pd=require("node:timers/promises");var fI=50,qw=2e3,mI=5e3;async function Gw(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&K(m.reply)?m.reply.map(xe):[]).
+    checks)e()}};var Qw=require("node:fs"),_s=require("node:path"),pd=require("node:timers/promises");var mI=50,qw=2e3,hI=5e3;async function Gw(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&K(m.reply)?m.reply.map(xe):[]).
     map(S=>({sender:[S.get("ip"),S.get("port"),S.get("runid")].join(","),isMember:n.includes(S.get("runid")??""),ageMs:Number(S.get("last-hello-message"))})).filter(
     ({isMember:S})=>S)},[s,o]=await Promise.all([t(["SENTINEL","MASTER",e]),r()]),[i]=o.toSorted((m,y)=>y.ageMs-m.ageMs);if(s.kind!=="reply"||!i)return;let{host:a,port:d}=dt(
     s.reply).master,c=async()=>(await r()).find(({sender:m})=>m===i.sender)?.ageMs??Number.NaN,l=[i.sender,0,e,a,d,0].join(","),[u,p,f]=await Promise.all([c(),t(["P\
     UBLISH","__sentinel__:hello",l]),c()]);if(!Number.isNaN(u+f)){if(p.kind==="error"||p.kind==="denied")return{isAccepted:!1,reaction:`rejects the agent's hello me\
-    ssages (${p.message})`};if(!(p.kind!=="reply"||u<fI))return f<u?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var dd=class{isIgnored=!1;behind;get isPending(){
+    ssages (${p.message})`};if(!(p.kind!=="reply"||u<mI))return f<u?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var dd=class{isIgnored=!1;behind;get isPending(){
     return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<qw?_(n.get(e.nearest),r-
     qw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
-    since>=mI}};var qe=require("node:fs/promises"),pu=require("node:path");var hI=["EACCES","EPERM"];async function Yw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=qe.constants;for(let o of[...t,...e]){let i=await Ts((0,qe.access)(o,t.includes(o)?n|
-    r|s:n)),a=hI.includes(i)?await(0,qe.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}:${process.getgid?.()}`;return{path:o,owner:`${a.uid}\
+    since>=hI}};var qe=require("node:fs/promises"),pu=require("node:path");var yI=["EACCES","EPERM"];async function Yw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=qe.constants;for(let o of[...t,...e]){let i=await Ts((0,qe.access)(o,t.includes(o)?n|
+    r|s:n)),a=yI.includes(i)?await(0,qe.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}:${process.getgid?.()}`;return{path:o,owner:`${a.uid}\
     :${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function Kw(t){let[e,n]=[(0,pu.join)(t,".link-source"),(0,pu.join)(t,".link-target")],r=()=>Promise.allSettled(
     [e,n].map(i=>(0,qe.rm)(i,{force:!0})));await r();let o=await Ts((0,qe.writeFile)(e,"",{mode:st}))===void 0?await Ts((0,qe.link)(e,n)):void 0;return await r(),kr(
-    {code:o})?o:void 0}function Ts(t){return t.then(()=>{},e=>e.code??e.message)}var ud=require("node:fs/promises"),Xw=require("node:path"),cd=require("node:timers/promises");var yI=5e3,gI=2.5,SI=10,vI=250,wI=/^(owner|claim) (\S+\/\S+)\n$/,ld=class{constructor(e,n,r=yI){this.pod=n;this.pollMs=r;this.path=(0,Xw.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
-    let{conflict:e}=this;return e&&performance.now()-e.at<SI*this.pollMs?e.pod:void 0}async claim(e){if(await this.write("owner","wx")!=="EEXIST")return;let n=await this.
-    readSettled();if(!(n?.isOwner&&n.pod===this.pod)){if(n){if(e(n.pod),await this.write("claim")!==void 0)return;await(0,cd.setTimeout)(gI*this.pollMs);let r=await this.
+    {code:o})?o:void 0}function Ts(t){return t.then(()=>{},e=>e.code??e.message)}var ud=require("node:fs/promises"),Xw=require("node:path"),cd=require("node:timers/promises");var gI=5e3,SI=2.5,vI=10,wI=250,bI=/^(owner|claim) (\S+\/\S+)\n$/,ld=class{constructor(e,n,r=gI){this.pod=n;this.pollMs=r;this.path=(0,Xw.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
+    let{conflict:e}=this;return e&&performance.now()-e.at<vI*this.pollMs?e.pod:void 0}async claim(e){if(await this.write("owner","wx")!=="EEXIST")return;let n=await this.
+    readSettled();if(!(n?.isOwner&&n.pod===this.pod)){if(n){if(e(n.pod),await this.write("claim")!==void 0)return;await(0,cd.setTimeout)(SI*this.pollMs);let r=await this.
     readSettled();if(r&&r.pod!==this.pod)return r.pod}await this.write("owner")}}async defend(e){for(;!e?.aborted;){let n=await this.read();n&&n.pod!==this.pod&&(n.
-    isOwner&&(this.conflict={pod:n.pod,at:performance.now()}),await this.write("owner")),await(0,cd.setTimeout)(this.pollMs,void 0,{ref:!1})}}async read(){let[,e,n]=wI.
+    isOwner&&(this.conflict={pod:n.pod,at:performance.now()}),await this.write("owner")),await(0,cd.setTimeout)(this.pollMs,void 0,{ref:!1})}}async read(){let[,e,n]=bI.
     exec(await(0,ud.readFile)(this.path,"utf8").catch(()=>""))??[];return n===void 0?void 0:{isOwner:e==="owner",pod:n}}async readSettled(){return await this.read()??
-    (0,cd.setTimeout)(vI).then(()=>this.read())}write(e,n="w"){return Ts((0,ud.writeFile)(this.path,`${e} ${this.pod}
-    `,{flag:n,mode:432}))}};var zw=1e3,fu=3,bI=200,RI=5e3,EI=["epoch","incarnation.json"],fd=class{constructor(e){this.settings=e;this.owner=new ld(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new dd;found={};owner;isSentinelTested=!1;get unmet(){
+    (0,cd.setTimeout)(wI).then(()=>this.read())}write(e,n="w"){return Ts((0,ud.writeFile)(this.path,`${e} ${this.pod}
+    `,{flag:n,mode:432}))}};var zw=1e3,fu=3,RI=200,EI=5e3,AI=["epoch","incarnation.json"],fd=class{constructor(e){this.settings=e;this.owner=new ld(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new dd;found={};owner;isSentinelTested=!1;get unmet(){
     let n=this.parts.filter(s=>this.hasRunFile(`${s}.waiting`)).map(s=>`${s}.orders`).find(s=>!this.hasRunFile(s)),{hello:r=this.announcements.isIgnored?"does not a\
     dopt the epoch that the agent announces":void 0}=this.found;return{otherOwner:this.owner.otherOwner,...this.found,hello:r,pipe:n&&(0,_s.join)(this.settings.runDir,
     n)}}get isTestingSentinel(){return this.announcements.isPending||!this.isSentinelTested&&this.hasRunFile("sentinel.running")}async awaitVolume(e){let{dataDir:n,
     hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${Jw(u)}`,"error"),await(0,pd.setTimeout)(zw)},i=this.parts.some(u=>this.
-    hasRunFile(`${u}.running`)),a=u=>(0,_s.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,_s.join)(n,"redis",ie)];for(;;){let u=await Yw(d,EI.map(a)),p=u||i?void 0:await Xa(
+    hasRunFile(`${u}.running`)),a=u=>(0,_s.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,_s.join)(n,"redis",ie)];for(;;){let u=await Yw(d,AI.map(a)),p=u||i?void 0:await Xa(
     n);if(!u&&!p)break;await o({access:u,newerFormat:p})}this.found={};let c=u=>e.set("agent",`checking that ${u} no longer uses this volume`),l=i?void 0:await this.
     owner.claim(c);for(;l!==void 0;)await o({otherOwner:l});this.owner.defend(),i||await Fv(n),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,passwords:s}=e,
     o=new Ae(Mr(e,n.nearest)),[i,a]=[0,0];for(;i<fu;){let d=this.hasRunFile("sentinel.running")?await Gw(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=
-    d.isAccepted?[i+1,0]:[0,a+1]),d?.isAccepted===!1&&a===fu&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=fu?await(0,pd.setTimeout)(RI):
-    await(0,pd.setTimeout)(this.hasRunFile("sentinel.running")?bI:zw)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await Kw(
+    d.isAccepted?[i+1,0]:[0,a+1]),d?.isAccepted===!1&&a===fu&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=fu?await(0,pd.setTimeout)(EI):
+    await(0,pd.setTimeout)(this.hasRunFile("sentinel.running")?RI:zw)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await Kw(
     this.settings.dataDir);e!==void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},Ie(W(Jw(e)))}get parts(){let{hasServer:e,hasSentinel:n}=this.
     settings;return[...e?["redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,Qw.existsSync)((0,_s.join)(this.settings.runDir,e))}};function Jw(t){return Ot({unmet:t})[0]?.
-    message.replace(/\.$/,"")??""}var Ns=require("node:net");var AI={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},xI=22,MI=3e5,OI=4,kI=511,md=class{constructor(e){this.props=e;this.limits=
-    {...AI,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/OI)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
+    message.replace(/\.$/,"")??""}var Ns=require("node:net");var xI={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},MI=22,OI=3e5,kI=4,PI=511,md=class{constructor(e){this.props=e;this.limits=
+    {...xI,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/kI)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,s=(0,Ns.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:MI},o=>this.admit(o));return s.maxConnections=this.
+    port:e,bind:n}=this.props,s=(0,Ns.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:OI},o=>this.admit(o));return s.maxConnections=this.
     limits.connections,this.server=s,new Promise(o=>{s.on("error",i=>{this.logError(i.message),!s.listening&&(this.server===s&&(this.server=void 0),o())}),s.listen(
-    {port:e,backlog:kI,host:Dt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(W(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
+    {port:e,backlog:PI,host:Dt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(W(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
     let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.pairs)n.destroy()}admit(e){let{inside:n}=this.
     props,r=new mu(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
     bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.engineListens()||!this.server||(this.
-    close(),await this.tryToOpen())}engineListens(){return this.probing??=PI(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function PI({host:t,
+    close(),await this.tryToOpen())}engineListens(){return this.probing??=II(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function II({host:t,
     plain:e}){return new Promise(n=>{let r=(0,Ns.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
     !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var mu=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
     s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once("end",()=>{this.inner||this.
     destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){this.isDestroyed||(this.
     isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.ended())}route(e){clearTimeout(
-    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===xI?s:r,a=(0,Ns.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
+    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===MI?s:r,a=(0,Ns.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
     "error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on("data",d=>this.forward(
     a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.pause();let s=e.writableLength;
     if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||(this.bufferedBytes-=s,this.
     events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;(e.readableEnded?Promise.resolve():
     this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once("close",()=>clearTimeout(r)),e.
-    destroySoon()})}};var II="usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]",tt;async function TI(t){
-    let e=ep(process.env);if(t.length===0)return _I(e);if(t[0]==="connect"){let n=await yv(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
+    destroySoon()})}};var TI="usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]",tt;async function _I(t){
+    let e=ep(process.env);if(t.length===0)return NI(e);if(t[0]==="connect"){let n=await yv(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
     `,()=>process.exit(0));return}if(t[0]==="switchover")return Cs(()=>Mw(e,t.slice(1)));if(t[0]==="recover")return Cs(()=>bw(e,t.slice(1)));if(t[0]==="cli-login")return Cs(
     async()=>Rv(e,t.slice(1)));if(t[0]==="test-password")return Cs(()=>Sv(e,(0,Zw.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Cs(()=>Iv(e,Number(t[1])||0));
-    if(t.join(" ")!=="status")throw new Error(`${II}, got '${t.join(" ")}'`);process.stdout.write(await dr(e))}async function Cs(t){try{console.log(JSON.stringify(await t()))}catch(e){
-    console.error(e.message),process.exitCode=1}}async function _I(t){Ph(t,Ie);let e=new sd,n=new od(()=>e.realNow()),r=new ad,s={hasNames:!1},o=[],i=t.hasServer&&t.
+    if(t.join(" ")!=="status")throw new Error(`${TI}, got '${t.join(" ")}'`);process.stdout.write(await dr(e))}async function Cs(t){try{console.log(JSON.stringify(await t()))}catch(e){
+    console.error(e.message),process.exitCode=1}}async function NI(t){Ph(t,Ie);let e=new sd,n=new od(()=>e.realNow()),r=new ad,s={hasNames:!1},o=[],i=t.hasServer&&t.
     persistent?new pi(t.dataDir):void 0,a=new fd(t),d=Hw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>tt),c=()=>tt?.context.
     tlsStore?.secureContext;await Vw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new Ba(()=>fv(d.readyz));t.hasServer&&await l.serve(
     t.rolePort,t.bind);let u=()=>ty({settings:t,waiting:k=>n.set("agent",k)}),p=t.tls&&await u();p&&sy(t,p),s.hasNames=!0;let f=new ar(t.passwordsDir,jt(t));await Iw(
     f,n);let m=await Tw(t,n),y=await Nw(t,n),S=p??await u();await a.awaitVolume(n),n.clear("agent");let w=Rh(t,S),A=Ow(t,w),b=qS(t,S,w,Bi(t.runDir)),R=vv(t,y,S),O=new oo(
     t,m,f);await Tm(t.dataDir,Ie),tt=new Wa({settings:t,plan:A,passwords:m,tlsStore:y,endpointOf:R,memberNames:b,accounts:O,userPasswords:f,clock:e,log:Ie,changed:()=>tt?.
     changed()},n,()=>{r.recheck(),l.update(),tt&&a.announcements.review(tt.observed,tt.memory.announcement)}),Ie(g("agent-started",{address:A.me,ordinal:A.ordinal,components:`${t.
-    hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await tt.start(),t.hasSentinel&&a.testSentinel(tt.context),o.push(...NI(t,tt));for(let k of o)k.start();
-    let X=await dy({settings:t},S);Ie(g("addresses-changed",{names:Object.keys(X).join(","),to:Object.values(X).join(",")})),process.exit(0)}function NI(t,e){let{bind:n,
+    hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await tt.start(),t.hasSentinel&&a.testSentinel(tt.context),o.push(...CI(t,tt));for(let k of o)k.start();
+    let X=await dy({settings:t},S);Ie(g("addresses-changed",{names:Object.keys(X).join(","),to:Object.values(X).join(",")})),process.exit(0)}function CI(t,e){let{bind:n,
     serverPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:Ie,stalled:()=>e.stalled()},c=(l,u)=>{let p=Ha(t,l);return p?[new md(
     {...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function eb(t){let{message:e,stack:n=""}=t instanceof
     Error?t:new Error(String(t)),[,r=""]=n.split(`
     `);Ie(W(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await tt?.stop(),process.exit(0)});process.on("uncaughtExce\
-    ption",eb);process.on("unhandledRejection",eb);TI(process.argv.slice(2)).catch(t=>{Ie(W(t.message)),process.exit(1)});
+    ption",eb);process.on("unhandledRejection",eb);_I(process.argv.slice(2)).catch(t=>{Ie(W(t.message)),process.exit(1)});
 immutable: true
 ---
 apiVersion: v1

@@ -741,9 +741,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-27dcfab3
-      ConfigMap/observed-agent-f671afb4
-      ConfigMap/observed-agent-37b011aa
+      ConfigMap/observed-agent-be58ecca
+      ConfigMap/observed-agent-74ca8d94
+      ConfigMap/observed-agent-e5d07751
       ConfigMap/observed-config-615e17e8
       ConfigMap/observed-gateway-6973dac8
       ConfigMap/observed-internal-auth-8e729965
@@ -751,7 +751,7 @@ metadata:
       ConfigMap/observed-verify-b4ece3f1
       ConfigMap/observed-verify-16951dbe
       Job.batch/observed-internal-auth-be6204d0
-      Job.batch/observed-verify-747722bd
+      Job.batch/observed-verify-b925f2f4
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1270,11 +1270,11 @@ spec:
               - configMap:
                   name: observed-config-615e17e8
               - configMap:
-                  name: observed-agent-27dcfab3
+                  name: observed-agent-be58ecca
               - configMap:
-                  name: observed-agent-f671afb4
+                  name: observed-agent-74ca8d94
               - configMap:
-                  name: observed-agent-37b011aa
+                  name: observed-agent-e5d07751
               - configMap:
                   name: observed-gateway-6973dac8
         - name: internal-auth
@@ -5238,7 +5238,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-747722bd
+  name: observed-verify-b925f2f4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5251,7 +5251,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-7f9730ba observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-c9669caf observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

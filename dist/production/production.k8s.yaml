@@ -696,16 +696,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-27dcfab3
-      ConfigMap/production-agent-f671afb4
-      ConfigMap/production-agent-37b011aa
+      ConfigMap/production-agent-be58ecca
+      ConfigMap/production-agent-74ca8d94
+      ConfigMap/production-agent-e5d07751
       ConfigMap/production-config-2634f80a
       ConfigMap/production-gateway-6973dac8
       ConfigMap/production-internal-auth-8e729965
       ConfigMap/production-verify-b4ece3f1
       ConfigMap/production-verify-16951dbe
       Job.batch/production-internal-auth-a1f29467
-      Job.batch/production-verify-46e09986
+      Job.batch/production-verify-2693e6a7
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1173,11 +1173,11 @@ spec:
               - configMap:
                   name: production-config-2634f80a
               - configMap:
-                  name: production-agent-27dcfab3
+                  name: production-agent-be58ecca
               - configMap:
-                  name: production-agent-f671afb4
+                  name: production-agent-74ca8d94
               - configMap:
-                  name: production-agent-37b011aa
+                  name: production-agent-e5d07751
               - configMap:
                   name: production-gateway-6973dac8
         - name: internal-auth
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-46e09986
+  name: production-verify-2693e6a7
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1497,7 +1497,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-179e3e55
+        cdk8s-redis-sentinel/verifies: production-05a595a0
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -839,9 +839,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-27dcfab3
-      ConfigMap/quickstart-agent-f671afb4
-      ConfigMap/quickstart-agent-37b011aa
+      ConfigMap/quickstart-agent-be58ecca
+      ConfigMap/quickstart-agent-74ca8d94
+      ConfigMap/quickstart-agent-e5d07751
       ConfigMap/quickstart-auth-8e729965
       ConfigMap/quickstart-config-a4aa17c0
       ConfigMap/quickstart-gateway-6973dac8
@@ -850,7 +850,7 @@ metadata:
       ConfigMap/quickstart-verify-16951dbe
       Job.batch/quickstart-auth-c94dccdb
       Job.batch/quickstart-internal-auth-9174ea2a
-      Job.batch/quickstart-verify-acbac254
+      Job.batch/quickstart-verify-5d9bddf3
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1321,11 +1321,11 @@ spec:
               - configMap:
                   name: quickstart-config-a4aa17c0
               - configMap:
-                  name: quickstart-agent-27dcfab3
+                  name: quickstart-agent-be58ecca
               - configMap:
-                  name: quickstart-agent-f671afb4
+                  name: quickstart-agent-74ca8d94
               - configMap:
-                  name: quickstart-agent-37b011aa
+                  name: quickstart-agent-e5d07751
               - configMap:
                   name: quickstart-gateway-6973dac8
         - name: internal-auth
@@ -1634,7 +1634,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-acbac254
+  name: quickstart-verify-5d9bddf3
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1647,7 +1647,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-16f3a2e2
+        cdk8s-redis-sentinel/verifies: quickstart-9517fa7c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-27dcfab3
-      ConfigMap/secure-agent-f671afb4
-      ConfigMap/secure-agent-37b011aa
+      ConfigMap/secure-agent-be58ecca
+      ConfigMap/secure-agent-74ca8d94
+      ConfigMap/secure-agent-e5d07751
       ConfigMap/secure-config-9f14666c
       ConfigMap/secure-gateway-6973dac8
       ConfigMap/secure-internal-auth-8e729965
       ConfigMap/secure-verify-b4ece3f1
       ConfigMap/secure-verify-16951dbe
       Job.batch/secure-internal-auth-7fb44e9c
-      Job.batch/secure-verify-24542425
+      Job.batch/secure-verify-0018d348
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1270,11 +1270,11 @@ spec:
               - configMap:
                   name: secure-config-9f14666c
               - configMap:
-                  name: secure-agent-27dcfab3
+                  name: secure-agent-be58ecca
               - configMap:
-                  name: secure-agent-f671afb4
+                  name: secure-agent-74ca8d94
               - configMap:
-                  name: secure-agent-37b011aa
+                  name: secure-agent-e5d07751
               - configMap:
                   name: secure-gateway-6973dac8
         - name: internal-auth
@@ -1603,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-24542425
+  name: secure-verify-0018d348
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1616,7 +1616,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-db48d3e9
+        cdk8s-redis-sentinel/verifies: secure-f9f63f28
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

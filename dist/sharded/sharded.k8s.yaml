@@ -690,9 +690,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-27dcfab3
-      ConfigMap/shard-a-agent-f671afb4
-      ConfigMap/shard-a-agent-37b011aa
+      ConfigMap/shard-a-agent-be58ecca
+      ConfigMap/shard-a-agent-74ca8d94
+      ConfigMap/shard-a-agent-e5d07751
       ConfigMap/shard-a-config-e60f6b82
       ConfigMap/shard-a-internal-auth-8e729965
       Job.batch/shard-a-internal-auth-a3b4b46f
@@ -1085,11 +1085,11 @@ spec:
               - configMap:
                   name: shard-a-config-e60f6b82
               - configMap:
-                  name: shard-a-agent-27dcfab3
+                  name: shard-a-agent-be58ecca
               - configMap:
-                  name: shard-a-agent-f671afb4
+                  name: shard-a-agent-74ca8d94
               - configMap:
-                  name: shard-a-agent-37b011aa
+                  name: shard-a-agent-e5d07751
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1998,9 +1998,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-27dcfab3
-      ConfigMap/shard-b-agent-f671afb4
-      ConfigMap/shard-b-agent-37b011aa
+      ConfigMap/shard-b-agent-be58ecca
+      ConfigMap/shard-b-agent-74ca8d94
+      ConfigMap/shard-b-agent-e5d07751
       ConfigMap/shard-b-config-e60f6b82
       ConfigMap/shard-b-internal-auth-8e729965
       Job.batch/shard-b-internal-auth-133c020e
@@ -2393,11 +2393,11 @@ spec:
               - configMap:
                   name: shard-b-config-e60f6b82
               - configMap:
-                  name: shard-b-agent-27dcfab3
+                  name: shard-b-agent-be58ecca
               - configMap:
-                  name: shard-b-agent-f671afb4
+                  name: shard-b-agent-74ca8d94
               - configMap:
-                  name: shard-b-agent-37b011aa
+                  name: shard-b-agent-e5d07751
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -3306,9 +3306,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-27dcfab3
-      ConfigMap/shard-c-agent-f671afb4
-      ConfigMap/shard-c-agent-37b011aa
+      ConfigMap/shard-c-agent-be58ecca
+      ConfigMap/shard-c-agent-74ca8d94
+      ConfigMap/shard-c-agent-e5d07751
       ConfigMap/shard-c-config-e60f6b82
       ConfigMap/shard-c-internal-auth-8e729965
       Job.batch/shard-c-internal-auth-22ae4973
@@ -3701,11 +3701,11 @@ spec:
               - configMap:
                   name: shard-c-config-e60f6b82
               - configMap:
-                  name: shard-c-agent-27dcfab3
+                  name: shard-c-agent-be58ecca
               - configMap:
-                  name: shard-c-agent-f671afb4
+                  name: shard-c-agent-74ca8d94
               - configMap:
-                  name: shard-c-agent-37b011aa
+                  name: shard-c-agent-e5d07751
         - name: internal-auth
           secret:
             defaultMode: 288

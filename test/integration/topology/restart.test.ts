@@ -274,3 +274,37 @@ it('saves and loads no snapshot if no other server keeps running', LONG, async (
   for (const pod of rehearsal.servers) expect(timesLogged(rehearsal, pod, 'loads=snapshot')).toBe(0);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
+
+it.for([
+  ['master', 0],
+  ['master', 4000],
+  ['replica', 4000],
+] as const)(
+  'elects a former %s that has skipped its AOF if the next master is lost, with a restart after %i ms',
+  LONG,
+  async ([role, restartMs]) => {
+    const { rehearsal, master, replica, other } = await started(DURABLE, 10);
+    const [heir, lost] = role === 'master' ? [master, replica] : [replica, master];
+    await rehearsal.crashPod(other);
+    await rehearsal.view.redis(master, 'SET', 'late', 'yes');
+    await sleep(2500); // Wait for a mark.
+    await crashAll(rehearsal);
+    // This master is too slow to finish a sync.
+    rehearsal.start([lost], ['rdb-key-save-delay 1000000']);
+    rehearsal.start([other]);
+    await untilLogged(rehearsal, 'loads=nothing', [other]);
+    const joined = timesLogged(rehearsal, heir, 'follow newMaster');
+    rehearsal.start([heir]);
+    await rehearsal.until(() => timesLogged(rehearsal, heir, 'follow newMaster') > joined, 'it does not follow');
+
+    const container = rehearsal.container(heir, 'redis');
+    container.hold();
+    await rehearsal.crashPod(lost);
+    await rehearsal.until(() => !container.running, 'the server is not restarted to load its file');
+    await sleep(restartMs);
+    container.release();
+    expect(await rehearsal.masterOtherThan(lost, 20_000)).toBe(heir);
+    expect(await rehearsal.view.redis(heir, 'GET', 'late')).toBe('yes');
+    expect(await kept(rehearsal, heir)).toBe(ALL);
+  },
+);

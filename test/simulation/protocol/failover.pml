@@ -151,7 +151,8 @@ inline checkOneMasterPerEpoch() { assert(terms[ballotEpoch].master == NONE) }
 
 #define stillHolds(a, b) \
   (b.stream -> a.stream == b.stream && a.offset >= b.offset : \
-               a.epoch == b.epoch && a.wasMaster == b.wasMaster && isFileAtLeast(a, b))
+               (a.epoch == b.epoch && a.wasMaster == b.wasMaster || \
+                b.wasMaster && b.mark && a.epoch && a.maxEpoch > b.maxEpoch) && isFileAtLeast(a, b))
 
 inline copy(to, from) {
   to.epoch = from.epoch; to.maxEpoch = from.maxEpoch; to.wasMaster = from.wasMaster;

@@ -117,7 +117,9 @@ export function hasLongestFile(holder: Position, all: readonly Position[]): bool
 /** Whether a server that is at the position `now` still has the data that it reported as `reported`. */
 export function stillHolds(now: Position, reported: Position): boolean {
   if (reported.stream) return now.stream?.id === reported.stream.id && now.stream.offset >= reported.stream.offset;
-  if (now.epoch !== reported.epoch || now.wasMaster !== reported.wasMaster) return false;
+  // A former master that has joined a later term counts as that term's replica after a restart. Its file is the same.
+  const hasLeftTerm = reported.wasMaster && reported.file && now.epoch > 0 && now.maxEpoch > reported.maxEpoch;
+  if (!hasLeftTerm && (now.epoch !== reported.epoch || now.wasMaster !== reported.wasMaster)) return false;
   // A file without a mark has no known end, so only a new repair shows that the file has become shorter.
   if (!reported.file) return now.repair === undefined || now.repair === reported.repair;
   return now.file !== undefined && compareFiles(now.file, reported.file) >= 0;

@@ -166,7 +166,7 @@ function withoutMaster(
   }
   // A new ballot is useful only if its coordinator could choose. Until then, this ballot collects the late promises.
   const outlook = selectMaster(observed, { ...criteria, promises: expectedPromises(observed, input) });
-  if ('waitsFor' in outlook && !choice && !isIgnored(member)) return wait(outlook.waitsFor);
+  if ('waitsFor' in outlook && mayGetMaster(member, chosen) && !isIgnored(member)) return wait(outlook.waitsFor);
   const isOwn = (election !== undefined && !hasValidVotes) || (isPromotionRequested(observed) && !choice && !election);
   return start({
     reason: election?.reason ?? 'election-stalled',
@@ -181,6 +181,14 @@ function mayChoose(observed: ObservedState, own: AgentReport, { votedAt, isRaise
   const { plan, realNow } = observed;
   const hasExpired = !plan.isDurable && realNow - (votedAt ?? realNow) >= VOTES_VALID_MS;
   return !hasExpired && (isRaised || !mayMissEpochs(observed, own));
+}
+
+/**
+ * Whether the ballot has no choice yet, or its chosen server can still begin the term. Such a choice must not be given up
+ * for nothing: a server that has restarted to load its file may be unable to prove its position again.
+ */
+function mayGetMaster({ ballot, choice }: Member, chosen: AgentReport | undefined): boolean {
+  return !choice || (chosen !== undefined && chosen.term.epoch < ballot.epoch);
 }
 
 /** Whether another agent ignores the ballot because it has no coordinator. That agent's server may not be sealed. */

@@ -19,6 +19,7 @@ const MASTER = { wasMaster: true };
 const LOSSY = { mayHaveLostWrites: true };
 const SHORTENED = { repair: 'shortened' } as const;
 const UNREADABLE = { isUnreadable: true };
+const LATER = { maxEpoch: 6 };
 const NEW = { epoch: 0, maxEpoch: 0 };
 const WIPED = { epoch: 0, maxEpoch: 5 };
 const UNMARKED = { epoch: 1, maxEpoch: 5 };
@@ -62,6 +63,9 @@ it.each<[string, boolean, Position, Position]>([
   ['has a truncated file', false, LONGER, fileAt(5, 10)],
   ['has lost its mark', false, LONGER, { epoch: 5, maxEpoch: 5 }],
   ["no longer has a master's file", false, fileAt(5, 10, MASTER), fileAt(5, 10)],
+  ["has a master's file in a later term", true, fileAt(5, 10, MASTER), fileAt(5, 10, LATER)],
+  ["has a master's truncated file in a later term", false, { ...LONGER, ...MASTER }, fileAt(5, 10, LATER)],
+  ["has a master's damaged file in a later term", false, fileAt(5, 10, MASTER), fileAt(5, 10, { ...LATER, epoch: 0 })],
   ['has the same unmarked file', true, UNMARKED, UNMARKED],
   ['has lost the end of its unmarked file', false, UNMARKED, { ...UNMARKED, repair: 'torn' }],
   ['has the same torn file', true, { ...UNMARKED, repair: 'torn' }, { ...UNMARKED, repair: 'torn' }],
