@@ -1,12 +1,15 @@
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from '../../repository/docs/support/pages.js';
 import { CACHE, type Counting, foldersIn, type Route } from './counting.js';
-import { inBullMq } from './programs/bullmq.js';
+import { BULLMQ, inBullMq, installedBullMq } from './programs/bullmq.js';
+import { hasCurrentPython, inAsyncio, inDjango, pinnedVersion } from './programs/current-python.js';
 import { DOTNET_CLIENTS, inDotnet, stackExchangeVersion } from './programs/dotnet.js';
+import { GLIDE, inGlide, installedGlide } from './programs/glide.js';
 import { GoRedis } from './programs/go.js';
+import { installed } from './programs/installed.js';
 import {
   hasJava,
   inJedis,
@@ -22,12 +25,10 @@ import { inNode, inPlainNodeRedis } from './programs/node.js';
 import { inPhp, inPlainPhp, predisVersion } from './programs/php.js';
 import { PATIENT, plainOf } from './programs/plain.js';
 import { proxied } from './programs/proxied.js';
-import { CELERY, inCelery, inPlainCelery, inPython, PYTHON } from './programs/python.js';
+import { CELERY, inCelery, inPlainCelery, inPython, inRq, PYTHON, RQ } from './programs/python.js';
 import { inRuby, rubyVersion } from './programs/ruby.js';
 
 const execute = promisify(execFile);
-
-export const BULLMQ = '5.81.6';
 
 /** The name of the topology and of its fixture. */
 export const TOPOLOGY = 'clients';
@@ -51,20 +52,8 @@ const node = (name: 'ioredis' | 'redis', version?: string) => async (): Promise<
   return folder === undefined ? undefined : inNode(name, false, folder);
 };
 
-/** Installs an npm package into the cache. Returns the folder, or undefined if the installation fails. */
-export async function installed(name: string, version: string): Promise<string | undefined> {
-  const folder = join(CACHE, `${name}-${version}`);
-  mkdirSync(folder, { recursive: true });
-  const words = ['install', '--no-audit', '--no-fund', '--ignore-scripts', '--prefix', folder, `${name}@${version}`];
-  const isThere = existsSync(join(folder, 'node_modules', name)) || (await execute('npm', words).then(yes, no));
-  return isThere ? folder : undefined;
-}
-
 const go = (version: string) => async () =>
   (await GoRedis.of(version, join(CACHE, `go-redis-${version}`)))?.counting(false);
-
-const yes = () => true;
-const no = () => false;
 
 const versionOf = (module: string) =>
   JSON.parse(readFileSync(join(root, 'node_modules', module, 'package.json'), 'utf8')).version as string;
@@ -72,7 +61,11 @@ const versionOf = (module: string) =>
 /** Returns a Python module's version, optionally with `path` as PYTHONPATH. */
 async function pythonVersion(python: string, module: string, path?: string): Promise<string> {
   const env = { ...process.env, ...(path !== undefined && { PYTHONPATH: path }) };
-  const { stdout } = await execute(python, ['-c', `import ${module}; print(${module}.__version__)`], { env });
+  const { stdout } = await execute(
+    python,
+    ['-c', `from importlib.metadata import version; print(version('${module}'))`],
+    { env },
+  );
   return stdout.trim();
 }
 
@@ -88,6 +81,25 @@ async function celery(path?: string): Promise<DocumentedClient[]> {
   return [
     { name: `Celery ${version}`, counting: async () => inCelery(false, path) },
     { name: `Celery ${version}, by a proxy in its pod`, counting: async () => proxied(inPlainCelery(path), TOPOLOGY) },
+  ];
+}
+
+async function rq(): Promise<DocumentedClient[]> {
+  if (RQ === undefined) return [];
+  const version = await pythonVersion(RQ, 'rq');
+  return [{ name: `RQ ${version}, by a proxy in its pod`, counting: async () => proxied(inRq(), TOPOLOGY) }];
+}
+
+function currentPython(): DocumentedClient[] {
+  const django = (part: 'cache' | 'channels') => async () =>
+    hasCurrentPython ? proxied(await inDjango(part), TOPOLOGY) : undefined;
+  return [
+    {
+      name: `redis-py ${pinnedVersion('redis')} with asyncio`,
+      counting: async () => (hasCurrentPython ? inAsyncio() : undefined),
+    },
+    { name: `Django ${pinnedVersion('django')}, by a proxy in its pod`, counting: django('cache') },
+    { name: `Channels ${pinnedVersion('channels')}, by a proxy in its pod`, counting: django('channels') },
   ];
 }
 
@@ -150,7 +162,7 @@ export async function catalogue(): Promise<readonly DocumentedClient[]> {
     {
       name: `BullMQ ${BULLMQ}`,
       counting: async () => {
-        const folder = await installed('bullmq', BULLMQ);
+        const folder = await installedBullMq();
         return folder === undefined ? undefined : inBullMq(folder);
       },
     },
@@ -165,6 +177,8 @@ export async function catalogue(): Promise<readonly DocumentedClient[]> {
     { name: 'go-redis 9.24.1', counting: go('v9.24.1') },
     ...(await redisPy()),
     ...(await Promise.all(foldersIn('PYTHON_CLIENTS').map(redisPy))).flat(),
+    ...currentPython(),
+    ...(await rq()),
     ...(await celery()),
     ...(await Promise.all(foldersIn('PYTHON_CLIENTS').map(celery))).flat(),
     ...(await redisRb()),
@@ -172,6 +186,13 @@ export async function catalogue(): Promise<readonly DocumentedClient[]> {
     ...[undefined, ...foldersIn('PHP_CLIENTS')].flatMap(predis),
     ...javaClients(),
     ...dotnetClients(),
+    {
+      name: `Valkey Glide ${GLIDE}, by the Service`,
+      counting: async () => {
+        const folder = await installedGlide();
+        return folder === undefined ? undefined : inGlide(folder, `${TOPOLOGY}-master`);
+      },
+    },
     { name: 'plain, by the Service', counting: async () => plainOf(`${TOPOLOGY}-master`) },
     { name: 'plain, by a proxy in its pod', counting: async () => proxied(PATIENT, TOPOLOGY) },
   ];

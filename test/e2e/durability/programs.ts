@@ -1,8 +1,8 @@
 // The clients of docs/clients.md, configured exactly as on that page. Each program prints `ready`, and then executes one
 // request for each line of its input. A request is a JSON array. The reply is `= JSON`, or `! MESSAGE` after an error.
 import { join } from 'node:path';
-import { BULLMQ, installed } from '../clients/catalogue.js';
 import { CACHE, type Counting, snippetOf } from '../clients/counting.js';
+import { installedBullMq } from '../clients/programs/bullmq.js';
 import { GoRedis } from '../clients/programs/go.js';
 import { inNode } from '../clients/programs/node.js';
 import { CELERY, inPython, PYTHON } from '../clients/programs/python.js';
@@ -70,7 +70,7 @@ export async function commandPrograms(hasTls: boolean): Promise<Record<Library, 
  * @throws Error if Celery or BullMQ is missing
  */
 export async function queuePrograms(): Promise<Record<'BullMQ' | 'Celery', Counting>> {
-  const bullMqFolder = await installed('bullmq', BULLMQ);
+  const bullMqFolder = await installedBullMq();
   if (!bullMqFolder || !CELERY)
     throw new Error('These tests need npm, and a python3 with Celery 5.3 or newer on the PATH.');
   return { BullMQ: bullMq(bullMqFolder), Celery: celery(CELERY) };

@@ -1,8 +1,8 @@
 // Each program runs a worker and a producer. For each input line `FIRST COUNT`, it enqueues jobs with consecutive IDs.
 // It prints `enqueued FIRST COUNT` if that succeeded, and `executed ID` at the end of each job. A job takes 30 ms.
 import { spawnSync } from 'node:child_process';
-import { BULLMQ, installed } from '../clients/catalogue.js';
 import { type Counting, snippetOf } from '../clients/counting.js';
+import { installedBullMq } from '../clients/programs/bullmq.js';
 import { CELERY } from '../clients/programs/python.js';
 
 export interface QueueProgram extends Counting {
@@ -16,7 +16,7 @@ export interface QueueProgram extends Counting {
  * @throws Error if a library is missing
  */
 export async function workerPrograms(): Promise<QueueProgram[]> {
-  const bullMqFolder = await installed('bullmq', BULLMQ);
+  const bullMqFolder = await installedBullMq();
   if (!bullMqFolder || !CELERY || !String(spawnSync('sidekiq', ['-V']).stdout).startsWith('Sidekiq 6')) {
     throw new Error('This test needs npm, Sidekiq 6, and a python3 with Celery 5.3 or newer on the PATH.');
   }

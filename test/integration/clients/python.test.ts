@@ -15,7 +15,9 @@ it.skipIf(!hasCurrentPython || !hasHaproxy)(
     const [asyncio, cache, channels] = [await inAsyncio(), await inDjango('cache'), await inDjango('channels')];
     const topology = await BoundTopology.of({ ...WITH_USER, profile: Profile.DURABLE });
     await topology.start();
-    const running = { asyncio: topology.run(asyncio), cache: topology.run(cache), channels: topology.run(channels) };
+    // This is longer than the 5 s for which Channels blocks, and than redis-py's default timeout.
+    const idle = { ...channels, environment: { ...channels.environment, IDLE_SECONDS: '7' } };
+    const running = { asyncio: topology.run(asyncio), cache: topology.run(cache), channels: topology.run(idle) };
     expect(await running.channels.printed(/^idle consumer: (\w+)$/m)).toEqual(['connected']);
     await topology.throughFailovers((stage) => topology.expectWrites(running, stage));
     await topology.rehearsal.healthy();

@@ -1,4 +1,10 @@
 import { type Counting, PAUSE_MS, snippetOf } from '../counting.js';
+import { installed } from './installed.js';
+
+export const BULLMQ = '6.9.14';
+
+/** Installs BullMQ. It finds ioredis among this project's packages. */
+export const installedBullMq = () => installed('bullmq', BULLMQ);
 
 /** Returns the BullMQ snippet as a program. A write succeeds when a worker has completed the job. */
 export function inBullMq(parent: string): Counting {
@@ -21,7 +27,7 @@ import { once } from 'node:events';
 console.log('loaded');
 await once(process.stdin, 'data');
 process.stdin.destroy();
-// Who cannot start ends, and is started again, as Kubernetes does it.
+// Kubernetes restarts a process that fails during startup.
 for (let start = 1; ; start++) {
   await import('./client.mjs?' + start).catch((error) => console.log('start', start, 'failed:', error.message));
 }

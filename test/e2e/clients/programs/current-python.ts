@@ -1,10 +1,14 @@
 import { type Counting, PAUSE_MS, snippetOf } from '../counting.js';
 import { built, isInstalled, sourceOf } from './built.js';
-import { redisPySnippet } from './python.js';
+import { mainOf, redisPySnippet } from './python.js';
 
 const PYTHON = 'python3.15';
 
 export const hasCurrentPython = isInstalled(PYTHON);
+
+/** Returns a package's version in python/requirements.txt. */
+export const pinnedVersion = (name: string) =>
+  new RegExp(`^${name}==(.+)$`, 'm').exec(sourceOf('python/requirements.txt'))?.[1];
 
 /** Installs python/requirements.txt, and returns its folder. */
 function currentPackages(): Promise<string> {
@@ -13,9 +17,9 @@ function currentPackages(): Promise<string> {
 }
 
 /** Returns a program of the folder `python`, which can import the snippet as the module `snippet`. */
-async function programOf(file: string, snippet: string): Promise<Counting> {
+async function programOf(file: string, modules: string, snippet: string): Promise<Counting> {
   return {
-    files: { 'main.py': sourceOf(`python/${file}`), 'snippet.py': snippet },
+    files: { 'main.py': mainOf(modules), 'client.py': sourceOf(`python/${file}`), 'snippet.py': snippet },
     command: [PYTHON, 'main.py', String(PAUSE_MS)],
     environment: { PYTHONPATH: await currentPackages(), DJANGO_SETTINGS_MODULE: 'snippet' },
   };
@@ -23,10 +27,15 @@ async function programOf(file: string, snippet: string): Promise<Counting> {
 
 /** Returns the redis-py snippet with the imports that the guide gives for asyncio. */
 export const inAsyncio = () =>
-  programOf('asyncio_counter.py', redisPySnippet().replace(/from redis\.(retry|sentinel) /g, 'from redis.asyncio.$1 '));
+  programOf(
+    'asyncio_counter.py',
+    'redis.asyncio',
+    redisPySnippet().replace(/from redis\.(retry|sentinel) /g, 'from redis.asyncio.$1 '),
+  );
 
 export const inDjango = (part: 'cache' | 'channels' | 'clear') =>
   programOf(
     `django_${part}.py`,
+    'django.core.cache, channels.generic.websocket, redis.asyncio',
     snippetOf('python', (text) => text.includes('CHANNEL_LAYERS')),
   );

@@ -34,7 +34,7 @@ def work():
 threading.Thread(target=work, daemon=True).start()`;
 
 /** Returns an entry point that imports the modules, and waits for stdin before it runs the snippet. */
-const mainOf = (modules: string) => `
+export const mainOf = (modules: string) => `
 import sys
 import ${modules}
 print("loaded", flush=True)

@@ -36,9 +36,10 @@ export class Application {
 
   /** Starts the client, and kills it when the test finishes. */
   static start(told: ClientInput, counting: Counting): Application {
-    mkdirSync(join(root, 'build'), { recursive: true });
     // The folder is inside the repository so that Node.js finds the client libraries.
-    const folder = mkdtempSync(join(root, 'build', 'client-'));
+    const parent = counting.parent ?? join(root, 'build');
+    mkdirSync(parent, { recursive: true });
+    const folder = mkdtempSync(join(parent, 'client-'));
     const environment = environmentOf(told, folder);
     for (const [name, text] of Object.entries(counting.files)) writeFileSync(join(folder, name), text);
     const [program, ...words] = counting.command;

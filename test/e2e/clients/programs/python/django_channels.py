@@ -1,6 +1,7 @@
 """Counts the messages that a WebSocket consumer receives from its group. Like a browser, it reconnects after an error."""
 import asyncio
 import itertools
+import os
 import sys
 
 import django
@@ -8,12 +9,12 @@ from asgiref.testing import ApplicationCommunicator
 from channels.generic.websocket import AsyncWebsocketConsumer
 from channels.layers import get_channel_layer
 
-# Longer than the 5 s for which Channels blocks, and than redis-py's default timeout.
-IDLE_SECONDS = 7
+IDLE_SECONDS = int(os.environ.get("IDLE_SECONDS", "0"))
+GROUP = f"news{os.getpid()}"
 
 
 class News(AsyncWebsocketConsumer):
-    groups = ["news"]
+    groups = [GROUP]
 
     async def news(self, event):
         await self.send(event["text"])
@@ -35,7 +36,7 @@ async def count(pause):
             if socket.future.done():
                 print("the consumer has exited", flush=True)
                 socket = await connect()
-            await get_channel_layer().group_send("news", {"type": "news", "text": str(n)})
+            await get_channel_layer().group_send(GROUP, {"type": "news", "text": str(n)})
             while (await socket.receive_output(timeout=10))["text"] != str(n):
                 pass
             print("ok", n, flush=True)
