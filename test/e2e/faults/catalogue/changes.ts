@@ -29,7 +29,8 @@ export const CHANGES: readonly CatalogueFault[] = [
       const stringData = { [key]: randomBytes(18).toString('base64') };
       const since = new Date().toISOString();
       await target.kubectl(['patch', 'secret', name, '--patch', JSON.stringify({ stringData })]);
-      await target.said('agent', /password-used/, since, SECRET_SECONDS);
+      // The event depends on whether replication uses this password too.
+      await target.said('agent', /password-used|user-password-changed/, since, SECRET_SECONDS);
       await target.kubectl(['rollout', 'restart', `statefulset/${target.deployment.manifest.name}`]);
       await rolled(target);
     },
