@@ -57,7 +57,8 @@ const INSTALLERS = {
   'quick-packages': () => run('sh', 'tools/prerequisites.sh', 'quick'),
   'all-packages': () => run('sh', 'tools/prerequisites.sh', 'all'),
   java(env) {
-    link(env, 'openjdk=25.0.2', 'java');
+    // Unlike conda's JDK, the system's trusts the system's CAs, which Maven needs behind a proxy.
+    if (spawnSync('javac', ['--release=25', '--version']).status !== 0) link(env, 'openjdk=25.0.2', 'java');
     run('sh', 'tools/prerequisites.sh', 'maven');
   },
   python: (env) => link(env, 'python=3.15.1', 'python3.15'),
