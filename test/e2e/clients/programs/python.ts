@@ -8,6 +8,9 @@ export const PYTHON = pythonWith('redis.sentinel');
 export const CELERY = pythonWith('celery, redis.sentinel');
 export const RQ = pythonWith('rq');
 
+/** How long a program waits for a job's result before it sends the next job. A failover can lose a job. */
+const JOB_SECONDS = 3;
+
 const count = (attempt: string) => `
 import time
 n = 0
@@ -97,7 +100,7 @@ def echo(n):
   const client = `
 from shop import echo
 ${restarting('celery -A shop worker --pool=solo --loglevel=ERROR --without-mingle --without-gossip')}
-${count('print("ok" if echo.delay(n).get(timeout=5) == n else "another result", n, flush=True)')}`;
+${count(`print("ok" if echo.delay(n).get(timeout=${JOB_SECONDS}) == n else "another result", n, flush=True)`)}`;
   return {
     files: { 'shop.py': shop, 'client.py': client, 'main.py': mainOf('celery, redis.sentinel') },
     command: [CELERY as string, 'main.py'],
@@ -116,7 +119,7 @@ ${restarting('rq.cli worker --config settings --quiet')}
 queue = Queue(connection=Redis.from_url(REDIS_URL))
 def run(n):
     job = queue.enqueue("math.floor", n)
-    deadline = time.monotonic() + 5
+    deadline = time.monotonic() + ${JOB_SECONDS}
     while job.get_status() != "finished":
         if time.monotonic() > deadline:
             raise TimeoutError("no worker has run the job")

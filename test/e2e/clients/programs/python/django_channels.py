@@ -28,16 +28,17 @@ async def connect():
 
 
 async def count(pause):
-    socket = await connect()
-    await asyncio.sleep(IDLE_SECONDS)
-    print("idle consumer:", "failed" if socket.future.done() else "connected", flush=True)
+    socket = None
+    if IDLE_SECONDS:
+        socket = await connect()
+        await asyncio.sleep(IDLE_SECONDS)
+        print("idle consumer:", "failed" if socket.future.done() else "connected", flush=True)
     for n in itertools.count(1):
         try:
-            if socket.future.done():
-                print("the consumer has exited", flush=True)
+            if socket is None or socket.future.done():
                 socket = await connect()
             await get_channel_layer().group_send(GROUP, {"type": "news", "text": str(n)})
-            while (await socket.receive_output(timeout=10))["text"] != str(n):
+            while (await socket.receive_output(timeout=3))["text"] != str(n):
                 pass
             print("ok", n, flush=True)
         except Exception as error:
