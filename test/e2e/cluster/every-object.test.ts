@@ -114,10 +114,10 @@ describe('the documented commands', () => {
     const leftovers = async () => (await names('services,pvc')).filter((name) => /-[34]$/.test(name));
     await scale(5);
     await shell.until('kubectl get pvc', /data-production-4/);
-    // The commands wait for the rollout, so the remaining pods must run.
-    await shell.must("sed -i '/schedulerName/d' production.yaml");
+    // The commands wait for the rollout, so the remaining pods must run. The old StatefulSet could recreate a pod with
+    // its old template.
+    await shell.must("sed -i '/schedulerName/d' production.yaml && kubectl delete statefulset production");
     await scale(3);
-    await shell.must('kubectl delete pod production-0 production-1 production-2 --ignore-not-found');
     expect(await leftovers()).toHaveLength(4);
     await shell.must(example('docs/day-2.md', 'production-3'));
     expect(await leftovers()).toEqual([]);
