@@ -23,7 +23,7 @@ class News(AsyncWebsocketConsumer):
 async def connect():
     socket = ApplicationCommunicator(News.as_asgi(), {"type": "websocket", "path": "/"})
     await socket.send_input({"type": "websocket.connect"})
-    await socket.receive_output(timeout=10)
+    await socket.receive_output(timeout=3)
     return socket
 
 
