@@ -73,6 +73,7 @@ main() {
   want_package RQ python3-rq python_has rq
   want php php-cli php
   want_package predis php-predis php_has Predis/Autoloader.php
+  want_package phpredis php-redis php --ri redis
 }
 
 # Prefers an installed engine to a new package, and Redis to Valkey. An installed server is never upgraded, because it may

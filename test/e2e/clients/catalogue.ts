@@ -22,11 +22,11 @@ import {
   SPRING_BOOTS,
 } from './programs/java.js';
 import { inNode, inPlainNodeRedis } from './programs/node.js';
-import { inPhp, inPlainPhp, predisVersion } from './programs/php.js';
+import { inPhp, inPhpRedis, inPlainPhp, PHPREDIS, predisVersion } from './programs/php.js';
 import { PATIENT, plainOf } from './programs/plain.js';
 import { proxied } from './programs/proxied.js';
 import { CELERY, inCelery, inPlainCelery, inPython, inRq, PYTHON, RQ } from './programs/python.js';
-import { inRuby, rubyVersion } from './programs/ruby.js';
+import { gemVersion, inRuby, inSidekiq } from './programs/ruby.js';
 
 const execute = promisify(execFile);
 
@@ -106,12 +106,13 @@ function currentPython(): DocumentedClient[] {
 /** Whether a folder contains Celery. Such a folder has a matching redis-py, and is used only for Celery. */
 const hasCelery = (path?: string) => path !== undefined && existsSync(join(path, 'celery'));
 
-async function redisRb(path?: string): Promise<DocumentedClient[]> {
-  const version = rubyVersion(path);
-  // The snippet requires version 5 or later.
-  return version === undefined || version < '5'
-    ? []
-    : [{ name: `redis-rb ${version}`, counting: async () => inRuby(path) }];
+function ruby(path?: string): DocumentedClient[] {
+  const [redis = '', sidekiq = ''] = [gemVersion('Redis', path), gemVersion('Sidekiq', path)];
+  // Older versions do not accept the snippet's options.
+  return [
+    ...(redis < '5' ? [] : [{ name: `redis-rb ${redis}`, counting: async () => inRuby(path) }]),
+    ...(sidekiq < '7' ? [] : [{ name: `Sidekiq ${sidekiq}`, counting: async () => inSidekiq(path) }]),
+  ];
 }
 
 function predis(path?: string): DocumentedClient[] {
@@ -181,16 +182,21 @@ export async function catalogue(): Promise<readonly DocumentedClient[]> {
     ...(await rq()),
     ...(await celery()),
     ...(await Promise.all(foldersIn('PYTHON_CLIENTS').map(celery))).flat(),
-    ...(await redisRb()),
-    ...(await Promise.all(foldersIn('RUBY_CLIENTS').map(redisRb))).flat(),
+    ...[undefined, ...foldersIn('RUBY_CLIENTS')].flatMap(ruby),
     ...[undefined, ...foldersIn('PHP_CLIENTS')].flatMap(predis),
+    {
+      name: `phpredis ${PHPREDIS}, by a proxy in its pod`,
+      counting: async () => (PHPREDIS ? proxied(inPhpRedis(), TOPOLOGY) : undefined),
+    },
     ...javaClients(),
     ...dotnetClients(),
     {
       name: `Valkey Glide ${GLIDE}, by the Service`,
       counting: async () => {
         const folder = await installedGlide();
-        return folder === undefined ? undefined : inGlide(folder, `${TOPOLOGY}-master`);
+        return folder === undefined
+          ? undefined
+          : { ...inGlide(folder), environment: { REDIS_HOST: `${TOPOLOGY}-master` } };
       },
     },
     { name: 'plain, by the Service', counting: async () => plainOf(`${TOPOLOGY}-master`) },

@@ -4,17 +4,22 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import type { Counting } from '../../e2e/clients/counting.js';
+import { assert, describe, expect, it, onTestFinished } from 'vitest';
+import { type Counting, foldersIn } from '../../e2e/clients/counting.js';
 import { hasCurrentPython, inAsyncio, inDjango } from '../../e2e/clients/programs/current-python.js';
+import { DOTNET_CLIENTS, inDotnet } from '../../e2e/clients/programs/dotnet.js';
+import { inGlide, installedGlide } from '../../e2e/clients/programs/glide.js';
 import { hasJava, inJedis, inLettuce, inRedisson, inSpring, SPRING_BOOTS } from '../../e2e/clients/programs/java.js';
 import { inNode, inPlainNodeRedis } from '../../e2e/clients/programs/node.js';
+import { hasPredis, inPhpRedis, inPlainPhp, PHPREDIS } from '../../e2e/clients/programs/php.js';
+import { inRuby } from '../../e2e/clients/programs/ruby.js';
 import { freshAddress } from '../../support/agent/addresses.js';
 import { PASSWORD, PORT, startServer, temporary } from '../../support/agent/engine.js';
 import { Application, SLOW_START_MS } from '../topology/support/application.js';
 import { WITH_DOWNLOAD } from './failovers.js';
 
 const SENTINEL_PORT = 26379;
+const RUBY_CLIENTS = foldersIn('RUBY_CLIENTS');
 
 /** A proxy in front of a real server. It records each write of a counting program, and can drop the reply. */
 class LossyProxy {
@@ -114,6 +119,28 @@ describe('a write whose reply is lost runs once, and fails with an error', () =>
     'with %s (Python 3.15)',
     { ...WITH_DOWNLOAD, tags: 'long' },
     async ([, program]) => expectErrorWithoutResend(await program()),
+  );
+
+  it('with Valkey Glide', { ...WITH_DOWNLOAD, tags: 'long' }, async () => {
+    const folder = await installedGlide();
+    assert(folder, 'npm could not install Valkey Glide');
+    await expectErrorWithoutResend(inGlide(folder));
+  });
+
+  it.skipIf(!hasPredis)('with predis (php-predis)', () => expectErrorWithoutResend(inPlainPhp()));
+
+  it.skipIf(!PHPREDIS)('with phpredis (php-redis)', () => expectErrorWithoutResend(inPhpRedis()));
+
+  it.skipIf(RUBY_CLIENTS.length === 0)('with redis-rb (ruby and RUBY_CLIENTS)', { tags: 'long' }, async () => {
+    for (const folder of RUBY_CLIENTS) await expectErrorWithoutResend(inRuby(folder));
+  });
+
+  it.skipIf(DOTNET_CLIENTS.length === 0)(
+    'with StackExchange.Redis (dotnet and DOTNET_CLIENTS)',
+    { ...WITH_DOWNLOAD, tags: 'long' },
+    async () => {
+      for (const folder of DOTNET_CLIENTS) await expectErrorWithoutResend(await inDotnet(folder, 'sidecar'));
+    },
   );
 });
 

@@ -131,7 +131,7 @@ test('warns and continues without valkey-server, shellcheck, strace, haproxy, op
   expect(stderr).toContain('haproxy is missing: its tests are skipped');
   expect(stderr).toContain('openssl is missing: its tests are skipped');
   expect(stderr).toContain('chromium is missing: its tests are skipped');
-  for (const client of ['redisearch', 'redis-py', 'Celery', 'predis']) {
+  for (const client of ['redisearch', 'redis-py', 'Celery', 'predis', 'phpredis']) {
     expect(stderr).toContain(`${client} is missing: its tests are skipped`);
   }
 });
@@ -144,7 +144,7 @@ test('with `all`, tries to install the optional tools and continues if that fail
   fakeInstaller('apt-cache', '');
   const { status, calls } = run({}, ['all']);
   expect(status).toBe(0);
-  expect(calls.filter((call) => call.startsWith('apt-get') && call.includes('install -y'))).toHaveLength(19);
+  expect(calls.filter((call) => call.startsWith('apt-get') && call.includes('install -y'))).toHaveLength(20);
 });
 
 test("with `all`, installs the compiler and the headers that Spin needs for the protocol's model", () => {

@@ -5,8 +5,8 @@ export const GLIDE = '2.6.2';
 
 export const installedGlide = () => installed('@valkey/valkey-glide', GLIDE);
 
-/** Returns the Valkey Glide snippet as a client of a Service in the pod's namespace. */
-export function inGlide(parent: string, service: string): Counting {
+/** Returns the Valkey Glide snippet as a program that connects to `REDIS_HOST`. */
+export function inGlide(parent: string): Counting {
   const snippet = snippetOf('js', (text) => text.includes('GlideClient'));
   const main = `
 import { once } from 'node:events';
@@ -17,7 +17,7 @@ await once(process.stdin, 'data');
 process.stdin.destroy();
 const password = readFileSync(process.env.REDIS_PASSWORD_FILE, 'utf8');
 async function connect() {
-  ${snippet.replace('production-master', service)}
+  ${snippet.replace("'production-master'", 'process.env.REDIS_HOST')}
   return cache;
 }
 let cache;

@@ -17,38 +17,61 @@ export function predisVersion(path?: string): string | undefined {
 
 export const hasPredis = predisVersion() !== undefined;
 
+/** The version of the phpredis extension, or the empty string if it is not installed. */
+export const PHPREDIS = String(spawnSync('php', ['-r', "echo phpversion('redis');"]).stdout ?? '');
+
+const CONNECT_PREDIS = `
+require '${PREDIS}';
+Predis\\Autoloader::register();
+function connect(array $servers) {
+  $options = $servers['options'] ?? [];
+  unset($servers['options']);
+  return new Predis\\Client($servers, $options);
+}`;
+
+const CONNECT_PHPREDIS = `
+function connect(array $server) {
+  $redis = new Redis();
+  $redis->connect($server['host'], $server['port']);
+  $redis->auth($server['password']);
+  return $redis;
+}`;
+
+const plainSnippet = () => snippetOf('php', (text) => text.includes("env('REDIS_HOST')"));
+
 /** Returns the Predis snippet as a program. */
 export const inPhp = (path?: string): Counting =>
   asLaravel(
     snippetOf('php', (text) => text.includes("'client' => 'predis'")),
+    CONNECT_PREDIS,
     path,
   );
 
-/** Returns the Predis snippet that does not use Sentinel as a program. */
-export const inPlainPhp = (path?: string): Counting =>
-  asLaravel(
-    snippetOf('php', (text) => text.includes("env('REDIS_HOST')")),
-    path,
-  );
+/** Returns the snippet that does not use Sentinel as a program with Predis. */
+export const inPlainPhp = (path?: string): Counting => asLaravel(plainSnippet(), CONNECT_PREDIS, path);
 
-/** Wraps a Laravel configuration in a program that passes it to Predis as Laravel does. */
-function asLaravel(snippet: string, path?: string): Counting {
-  const counting = `<?php
-require '${PREDIS}';
-Predis\\Autoloader::register();
+/** Returns the snippet that does not use Sentinel as a program with phpredis. */
+export const inPhpRedis = (): Counting => asLaravel(plainSnippet(), CONNECT_PHPREDIS);
+
+/**
+ * Wraps a Laravel configuration in a program that passes it to the client as Laravel does.
+ * @param connect the source of the function `connect()`
+ */
+function asLaravel(snippet: string, connect: string, path?: string): Counting {
+  const counting = `<?php${connect}
 function env(string $name) { return getenv($name); }
 echo "loaded\n";
 fgets(STDIN);
 $servers = (include 'database.php')['redis']['default'];
-$options = $servers['options'] ?? [];
-unset($servers['options']);
-$redis = new Predis\\Client($servers, $options);
 for ($n = 1; ; $n++) {
   try {
-    $redis->set('count', $n);
+    $redis ??= connect($servers);
+    if (!$redis->set('count', $n)) throw new Exception('SET failed');
     echo "ok $n\\n";
   } catch (Exception $error) {
     echo "failed $n " . get_class($error) . ' ' . $error->getMessage() . "\\n";
+    // Laravel replaces a phpredis client whose connection is lost.
+    if ($error instanceof RedisException) $redis = null;
   }
   usleep(${PAUSE_MS * 1000});
 }

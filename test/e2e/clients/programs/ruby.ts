@@ -3,23 +3,55 @@ import { type Counting, PAUSE_MS, snippetOf } from '../counting.js';
 
 const within = (path?: string) => (path === undefined ? [] : ['-I', path]);
 
+/** How long the Sidekiq program waits for a job before it sends the next one. A failover can lose a job. */
+const JOB_SECONDS = 3;
+
 /**
- * Returns the version of redis-rb, or undefined if it is not installed.
+ * Returns the version of redis-rb or Sidekiq, or undefined if it is not installed.
  * @param path its folder. @default - the distribution's
  */
-export function rubyVersion(path?: string): string | undefined {
-  const { status, stdout } = spawnSync('ruby', [...within(path), '-e', 'require "redis"; print Redis::VERSION']);
+export function gemVersion(module: 'Redis' | 'Sidekiq', path?: string): string | undefined {
+  const program = `require "${module.toLowerCase()}"; print ${module}::VERSION`;
+  const { status, stdout } = spawnSync('ruby', [...within(path), '-e', program]);
   return status === 0 ? String(stdout) : undefined;
 }
 
 /** Returns the redis-rb snippet as a program. */
-export function inRuby(path?: string): Counting {
-  const snippet = snippetOf('ruby', (text) => text.includes('Redis.new'));
-  const counting = `
-$stdout.sync = true
+export const inRuby = (path?: string): Counting => programOf(['redis'], '', 'redis.set("count", n)', path);
+
+/** Returns the Sidekiq snippet as a program. A write succeeds when a worker has run the job. */
+export function inSidekiq(path?: string): Counting {
+  const setup = `${snippetOf('ruby', (text) => text.includes('Sidekiq.configure_server'))}
+DONE = Queue.new
+class Count
+  include Sidekiq::Job
+  # Each process needs its own queue, or other processes' workers would run its jobs.
+  sidekiq_options queue: "shop-#{Process.pid}"
+  def perform(n) = DONE.push(n)
+end
+worker = Sidekiq.configure_embed do |config|
+  config.queues = [Count.get_sidekiq_options["queue"].to_s]
+  config.logger.level = Logger::WARN
+end
+begin
+  worker.run
+rescue StandardError => error
+  # Kubernetes restarts a process that fails during startup.
+  puts "start failed: #{error.message}"
+  sleep ${PAUSE_MS / 1000}
+  retry
+end`;
+  const attempt = `Count.perform_async(n)
+    nil until (DONE.pop(timeout: ${JOB_SECONDS}) or raise "no worker did it") == n`;
+  return programOf(['redis', 'sidekiq', 'sidekiq/embedded'], setup, attempt, path);
+}
+
+function programOf(libraries: readonly string[], setup: string, attempt: string, path?: string): Counting {
+  const client = `${snippetOf('ruby', (text) => text.includes('Redis.new'))}
+${setup}
 (1..).each do |n|
   begin
-    redis.set("count", n)
+    ${attempt}
     puts "ok #{n}"
   rescue StandardError => error
     puts "failed #{n} #{error.class} #{error.message.lines.first}"
@@ -27,9 +59,9 @@ $stdout.sync = true
   sleep ${PAUSE_MS / 1000}
 end
 `;
-  const main = 'require "redis"\n$stdout.sync = true\nputs "loaded"\n$stdin.gets\nload "./client.rb"\n';
+  const main = '$stdout.sync = true\nputs "loaded"\n$stdin.gets\nload "./client.rb"\n';
   return {
-    files: { 'client.rb': snippet + counting, 'main.rb': main },
-    command: ['ruby', ...within(path), 'main.rb'],
+    files: { 'client.rb': client, 'main.rb': main },
+    command: ['ruby', ...within(path), ...libraries.map((library) => `-r${library}`), 'main.rb'],
   };
 }
