@@ -223,7 +223,9 @@ describe('a shared connection', () => {
   });
 
   it('keeps clients whose password has been replaced, and tries that password only a few times', async () => {
-    const { master, unexpected, sharedIds } = await busyRelay(['AUTH', 'writer', 'first']);
+    const { master, loggedIn, unexpected, sharedIds } = await busyRelay(['AUTH', 'writer', 'first']);
+    // A client whose lookup is in flight at the kill stops sharing for a while. That can hit all busy clients, but not these.
+    const idleClients = [await loggedIn(), await loggedIn()];
     let lookups = '';
     await until(async () => {
       [, lookups = ''] =
@@ -232,8 +234,11 @@ describe('a shared connection', () => {
     });
     await master.ask('ACL', 'SETUSER', 'writer', 'resetpass', '>new');
     await master.ask('CLIENT', 'KILL', 'ID', lookups);
-    // That may have been the only shared connection, and the relay opens another only after its next tick.
-    await until(async () => expect(await master.ask('ACL', 'LOG')).not.toEqual([]));
+    // The relay opens another shared connection only after its next tick, and only if clients take turns.
+    await until(async () => {
+      for (const client of [...idleClients, ...idleClients]) expect(await client.ask('GET', 'missing')).toBe('$-1\r\n');
+      expect(await master.ask('ACL', 'LOG')).not.toEqual([]);
+    });
     await until(async () => expect(await sharedIds()).toEqual([]));
     const log = ((await master.ask('ACL', 'LOG')) as unknown[][]).flat();
     expect([log[7], unexpected]).toEqual(['aUTH', []]);
