@@ -46,7 +46,7 @@ class LossyProxy {
   private forward(client: Socket, server: Socket): void {
     let onReply = (reply: Buffer): unknown => client.write(reply);
     client.on('data', (request) => {
-      const [, write] = /SET\r\n\$\d+\r\n\S*count\r\n\$\d+\r\n(\d+)/i.exec(String(request)) ?? [];
+      const [, write] = /SET\r\n\$\d+\r\n\S*count\d*\r\n\$\d+\r\n(\d+)/i.exec(String(request)) ?? [];
       if (write !== undefined) {
         const { drop } = this;
         this.drop = undefined;
@@ -89,6 +89,7 @@ async function expectErrorWithoutResend(program: Counting): Promise<void> {
   await startSentinel(proxy, sentinelHost);
   const application = start();
   await expectWriteAfter(application, 0);
+  expect(proxy.writes, 'the writes that the proxy has recognized').not.toEqual([]);
   for (const close of ['end', 'resetAndDestroy'] as const) {
     const lost = await proxy.loseNextReply(close);
     await expectWriteAfter(application, lost);
