@@ -45,23 +45,29 @@ export function pagesOf(
   return new Map([
     ['README.md', filled(read('README.md'), 'faults', evidenceSentence(outcomes))],
     [CLIENTS, filled(read(CLIENTS), 'clients', clientTable(clients))],
-    [INDEX, filled(filled(read(INDEX), 'faults', overview(outcomes)), 'ordinary', ordinaryTable(outcomes))],
+    [INDEX, indexOf(read(INDEX), outcomes)],
     [BENCHMARKS, filled(read(BENCHMARKS), 'cluster', tableOf(figures))],
     ...profiles.map(([profile, own]) => [`${FOLDER}/${profile}.md`, pageOf(profile, own)] as const),
   ]);
 }
 
-/** Returns the README's summary. It starts with the acknowledged writes, because most applications never send `WAIT`. */
+function indexOf(page: string, outcomes: readonly Outcome[]): string {
+  const withOverview = filled(page, 'faults', overview(outcomes));
+  const withOrdinary = filled(withOverview, 'ordinary', outageTable(ORDINARY_FAULTS, outcomes));
+  return filled(withOrdinary, 'slow', outageTable(SLOW_FAULTS, outcomes));
+}
+
+/** Returns the README's summary. It counts acknowledged writes, because most applications never send `WAIT`. */
 function evidenceSentence(outcomes: readonly Outcome[]): string {
-  const count = (runs: readonly Outcome[], field: 'lost' | 'acknowledged' | 'lostConfirmed' | 'confirmed') =>
-    grouped(sumOf(runs, (run) => run[field]));
-  const losses = [...groups(outcomes, ({ topology }) => topology.profile)].map(
-    ([profile, runs]) => `\`${profile}\` lost ${count(runs, 'lost')} of ${count(runs, 'acknowledged')}`,
+  const [first, ...others] = [...groups(outcomes, ({ topology }) => topology.profile)].map(
+    ([profile, runs]) => `\`${profile}\` lost ${countOf(runs, 'lost')} of ${countOf(runs, 'acknowledged')}`,
   );
-  return [
-    `In [${outcomes.length} fault trials](${INDEX}) on Kubernetes, **${count(outcomes, 'lostConfirmed')} of the ${count(outcomes, 'confirmed')} writes that a replica had confirmed were lost**.`,
-    `Of all acknowledged writes, ${new Intl.ListFormat('en').format(losses)}.`,
-  ].join(' ');
+  const sentence = `In [${outcomes.length} fault trials](${INDEX}) on Kubernetes, **${first} acknowledged writes**.`;
+  return others.length === 0 ? sentence : `${sentence} ${new Intl.ListFormat('en').format(others)}.`;
+}
+
+function countOf(runs: readonly Outcome[], field: 'acknowledged' | 'lost' | 'lostConfirmed'): string {
+  return grouped(sumOf(runs, (run) => run[field]));
 }
 
 /** The faults that every topology meets sooner or later: their names in the records, and their titles. */
@@ -74,14 +80,27 @@ const ORDINARY_FAULTS = {
   'node of the master crashes': "The master's node crashes",
 };
 
-/** Returns a table with the range of write outages for each ordinary fault and profile. */
-function ordinaryTable(outcomes: readonly Outcome[]): string {
+/** The faults with the longest write outages. */
+const SLOW_FAULTS = {
+  'last master lost as it loads after a stop of all': 'All pods crash, and the last master is then lost',
+  'all pods deleted at once': 'All pods are deleted at once',
+  'all pods deleted and the volume of the master lost': "The same, and the master's volume is lost",
+  'master killed while its only replica synchronises':
+    'The master is killed while one replica syncs and the other is suspended for 12 s',
+  'scaled from 3 to 5 and back': 'Scaling from five servers to three',
+};
+
+/**
+ * Returns a table with the range of write outages for each fault and profile.
+ * @param titles the faults' titles, by their names in the records
+ */
+function outageTable(titles: Readonly<Record<string, string>>, outcomes: readonly Outcome[]): string {
   const profiles = [...groups(outcomes, ({ topology }) => topology.profile)];
   const rangeOf = (runs: readonly Outcome[]) => {
     const seconds = runs.map(({ writeOutage }) => writeOutage / 1000).sort((a, b) => a - b);
     return [...new Set([seconds.at(0)?.toFixed(1), seconds.at(-1)?.toFixed(1)])].join(' to ');
   };
-  const rows = Object.entries(ORDINARY_FAULTS).map(([name, title]) => [
+  const rows = Object.entries(titles).map(([name, title]) => [
     title,
     ...profiles.map(([, runs]) => rangeOf(runs.filter(({ fault }) => fault === name))),
   ]);
@@ -92,9 +111,9 @@ const HEAD = [
   'profile',
   'series',
   'runs',
-  'runs in random order',
   'date',
-  'confirmed',
+  'acknowledged',
+  'lost',
   'lost confirmed',
   'split brain',
   'recovery',
@@ -114,10 +133,10 @@ function overviewRow(runs: readonly Outcome[]): string[] {
     topology.profile,
     title,
     `${runs.length}`,
-    `${all(({ order }) => order !== undefined)}`,
     daysOf(runs),
-    grouped(sumOf(runs, ({ confirmed }) => confirmed)),
-    `${sumOf(runs, ({ lostConfirmed }) => lostConfirmed)}`,
+    countOf(runs, 'acknowledged'),
+    countOf(runs, 'lost'),
+    countOf(runs, 'lostConfirmed'),
     share(
       all(({ twoMasters }) => twoMasters.writes > 0),
       runs,

@@ -234,11 +234,11 @@ describe('the report', () => {
 
 describe('the report pages', () => {
   const marked = (part: string) => `<!-- ${part}:begin -->\n<!-- ${part}:end -->\n`;
-  const read = () => marked('faults') + marked('ordinary') + marked('cluster') + marked('clients');
+  const read = () => ['faults', 'ordinary', 'slow', 'cluster', 'clients'].map(marked).join('');
   const pages = pagesOf(
     {
       outcomes: [
-        outcome({ confirmed: 1200 }),
+        outcome({ acknowledged: 1200 }),
         outcome({ pause: 1, twoMasters: { ms: 9, writes: 3 }, healthyAfter: undefined }),
         outcome({
           topology: { profile: 'cache', engine: 'valkey', version: '9' },
@@ -269,13 +269,14 @@ describe('the report pages', () => {
   const readmeOf = (...outcomes: Outcome[]) => pagesOf({ outcomes, figures: [], clients: [] }, read).get('README.md');
 
   it("show each profile's lost acknowledged writes in the README", () => {
-    const readme = readmeOf(...[0, 30].map((lost) => outcome({ lost, acknowledged: 1000 })));
-    expect(readme).toContain('Of all acknowledged writes, `durable` lost 30 of 2,000.');
+    const cache = outcome({ topology: { profile: 'cache', engine: 'redis', version: '8' }, lost: 5, acknowledged: 50 });
+    const readme = readmeOf(...[0, 30].map((lost) => outcome({ lost, acknowledged: 1000 })), cache);
+    expect(readme).toContain('**`durable` lost 30 of 2,000 acknowledged writes**. `cache` lost 5 of 50.');
   });
 
   it('count the writes that a failed trial lost in the README', () => {
-    const readme = readmeOf(outcome(), outcome({ lostConfirmed: 7, broken: ['7 confirmed writes lost'] }));
-    expect(readme).toContain('7 of the 1,300 writes that a replica had confirmed were lost');
+    const readme = readmeOf(outcome(), outcome({ lost: 7, broken: ['7 writes lost'] }));
+    expect(readme).toContain('`durable` lost 7 of');
   });
 
   it('have an overview row for each table', () => {
