@@ -14,6 +14,7 @@
 //   RCLONE        The rclone command, version 1.65 or newer.
 //   REDIS_SHAKE   The path of redis-shake, for the test of the move to a Redis Cluster.
 //   DOTNET_CLIENTS  Folders with StackExchange.Redis.dll and its dependencies, separated by `:`.
+//   RUBY_CLIENTS  Folders with redis-rb 6 and its dependencies, separated by `:`.
 //   SCHEDULES     The number of simulated schedules.
 //   FAILED_LOGS   A folder for the full logs of failed rehearsals.
 //   UPGRADE_FROM  The tag or commit that the upgrade tests start from; see test/support/earlier-releases.ts.
