@@ -111,7 +111,7 @@ function ruby(path?: string): DocumentedClient[] {
   // Older versions do not accept the snippet's options.
   return [
     ...(redis < '5' ? [] : [{ name: `redis-rb ${redis}`, counting: async () => inRuby(path) }]),
-    ...(sidekiq < '7' ? [] : [{ name: `Sidekiq ${sidekiq}`, counting: async () => inSidekiq(path) }]),
+    ...(sidekiq < '7' ? [] : bothRoutes(`Sidekiq ${sidekiq}`, async (route) => inSidekiq(route, path))),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { type Counting, PAUSE_MS, snippetOf } from '../counting.js';
+import { type Counting, PAUSE_MS, type Route, snippetOf, snippetVia } from '../counting.js';
 
 const within = (path?: string) => (path === undefined ? [] : ['-I', path]);
 
@@ -17,11 +17,14 @@ export function gemVersion(module: 'Redis' | 'Sidekiq', path?: string): string |
 }
 
 /** Returns the redis-rb snippet as a program. */
-export const inRuby = (path?: string): Counting => programOf(['redis'], '', 'redis.set("count", n)', path);
+export const inRuby = (path?: string): Counting => programOf(['redis'], redisRb(), 'redis.set("count", n)', path);
+
+const redisRb = (): string => snippetOf('ruby', (text) => text.includes('Redis.new'));
 
 /** Returns the Sidekiq snippet as a program. A write succeeds when a worker has run the job. */
-export function inSidekiq(path?: string): Counting {
-  const setup = `${snippetOf('ruby', (text) => text.includes('Sidekiq.configure_server'))}
+export function inSidekiq(route: Route, path?: string): Counting {
+  const setup = `${route === 'sentinels' ? redisRb() : ''}
+${snippetVia(route, 'ruby', 'Sidekiq.configure_server')}
 DONE = Queue.new
 class Count
   include Sidekiq::Job
@@ -47,8 +50,7 @@ end`;
 }
 
 function programOf(libraries: readonly string[], setup: string, attempt: string, path?: string): Counting {
-  const client = `${snippetOf('ruby', (text) => text.includes('Redis.new'))}
-${setup}
+  const client = `${setup}
 (1..).each do |n|
   begin
     ${attempt}
