@@ -44,7 +44,7 @@ tls: { secret: { name: production-tls } }`;
   await shell.until('cdkrs status production', /^production: healthy/);
 
   shell.write({ 'commands.txt': 'SET shop:key from-a-file\nGET shop:key\n' });
-  const session = answering([/6379> /, 'INFO replication'], [/role:master.*6379> /s, 'exit']);
+  const session = answering([/:\d+> /, 'INFO replication'], [/role:master.*:\d+> /s, 'exit']);
   const output = await shell.must(example('docs/runbooks.md', 'commands.txt'), session);
   expect(output).toMatch(/role:master.*role:slave.*mymaster.*OK\s+"?from-a-file/s);
 
