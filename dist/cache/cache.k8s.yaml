@@ -838,11 +838,11 @@ metadata:
       ConfigMap/cache-auth-8e729965
       ConfigMap/cache-config-696421ad
       ConfigMap/cache-internal-auth-8e729965
-      ConfigMap/cache-verify-b4ece3f1
-      ConfigMap/cache-verify-16951dbe
+      ConfigMap/cache-verify-37a0b849
+      ConfigMap/cache-verify-7ae80c8d
       Job.batch/cache-auth-807421c8
       Job.batch/cache-internal-auth-9284dfe5
-      Job.batch/cache-verify-4940eb62
+      Job.batch/cache-verify-b2b15a78
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -1535,7 +1535,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-4940eb62
+  name: cache-verify-b2b15a78
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1631,9 +1631,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-b4ece3f1
+                  name: cache-verify-37a0b849
               - configMap:
-                  name: cache-verify-16951dbe
+                  name: cache-verify-7ae80c8d
         - name: password
           secret:
             defaultMode: 288

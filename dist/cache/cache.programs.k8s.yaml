@@ -2480,10 +2480,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-b4ece3f1
+  name: cache-verify-37a0b849
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program bab385e0, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 3fdcf75a, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -2491,7 +2491,7 @@ data:
       .apply(exports, Object.values(scope));
   verify.cjs.part1: |
     "use strict";var Pl=Object.create;var pt=Object.defineProperty;var vl=Object.getOwnPropertyDescriptor;var Cl=Object.getOwnPropertyNames;var Ol=Object.getPrototypeOf,Al=Object.prototype.hasOwnProperty;var y=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}},Ml=(r,e)=>{for(var t in e)pt(r,t,{get:e[t],enumerable:!0})},ns=(r,e,t,n)=>{
-    if(e&&typeof e=="object"||typeof e=="function")for(let s of Cl(e))!Al.call(r,s)&&s!==t&&pt(r,s,{get:()=>e[s],enumerable:!(n=vl(e,s))||n.enumerable});return r};var ss=(r,e,t)=>(t=r!=null?Pl(Ol(r)):{},ns(e||!r||!r.__esModule?pt(t,"default",{value:r,enumerable:!0}):t,r)),Il=r=>ns(pt({},"__esModule",{value:!0}),r);var vs=y((hy,Kl)=>{Kl.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
+    if(e&&typeof e=="object"||typeof e=="function")for(let s of Cl(e))!Al.call(r,s)&&s!==t&&pt(r,s,{get:()=>e[s],enumerable:!(n=vl(e,s))||n.enumerable});return r};var ss=(r,e,t)=>(t=r!=null?Pl(Ol(r)):{},ns(e||!r||!r.__esModule?pt(t,"default",{value:r,enumerable:!0}):t,r)),Il=r=>ns(pt({},"__esModule",{value:!0}),r);var vs=y((gy,Kl)=>{Kl.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
     step:0},deluser:{arity:-3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,requestPolicy:"all_nodes",responsePolicy:"all_succeeded",step:0},dryrun:{
     arity:-4,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},genpass:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,step:0},
     getuser:{arity:3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},help:{arity:2,flags:["loading","stale"],keyStart:0,keyStop:0,step:0},
@@ -2744,7 +2744,7 @@ data:
     if(typeof d=="string"&&d.toUpperCase()==="KEYS"){for(let u=c+1;u<e.length;u++)i.push(u);break}}else i.push(2);break;case"xreadgroup":case"xread":for(let c=r==="\
     xread"?0:3;c<e.length-1;c++)if(String(e[c]).toUpperCase()==="STREAMS"){for(let d=c+1;d<=c+(e.length-1-c)/2;d++)i.push(d);break}break;default:if(s.step>0){let c=s.
     keyStart-1,d=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let u=c;u<d;u+=s.step)i.push(u)}break}return i}function Cs(r){typeof r!="string"&&(r=String(r));let e=r.
-    indexOf("->");return e===-1?r.length:e}});var Ms=y((gy,As)=>{"use strict";var Os=require("assert"),Ke=require("util");function Ie(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
+    indexOf("->");return e===-1?r.length:e}});var Ms=y((ky,As)=>{"use strict";var Os=require("assert"),Ke=require("util");function Ie(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}Ke.inherits(Ie,Error);Object.defineProperty(Ie.prototype,"name",{value:"RedisError",configurable:!0,writable:!0});
     function hr(r,e,t){Os(e),Os.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
     Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=n,this.offset=t,this.buffer=e}Ke.inherits(hr,Ie);Object.defineProperty(
@@ -2753,15 +2753,15 @@ data:
     mr.prototype,"name",{value:"ReplyError",configurable:!0,writable:!0});function kt(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}Ke.inherits(kt,Ie);Object.defineProperty(kt.prototype,"name",{value:"AbortError",configurable:!0,writable:!0});function gr(r){
     Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),Error.captureStackTrace(this,this.constructor)}Ke.inherits(gr,kt);Object.defineProperty(
-    gr.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});As.exports={RedisError:Ie,ParserError:hr,ReplyError:mr,AbortError:kt,InterruptError:gr}});var Ls=y((Sy,Ns)=>{"use strict";var Is=require("assert"),Ne=class extends Error{get name(){return this.constructor.name}},Sr=class extends Ne{constructor(e,t,n){
+    gr.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});As.exports={RedisError:Ie,ParserError:hr,ReplyError:mr,AbortError:kt,InterruptError:gr}});var Ls=y((by,Ns)=>{"use strict";var Is=require("assert"),Ne=class extends Error{get name(){return this.constructor.name}},Sr=class extends Ne{constructor(e,t,n){
     Is(t),Is.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
     return this.constructor.name}},kr=class extends Ne{constructor(e){let t=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=t}get name(){
     return this.constructor.name}},bt=class extends Ne{get name(){return this.constructor.name}},br=class extends bt{get name(){return this.constructor.name}};Ns.exports=
-    {RedisError:Ne,ParserError:Sr,ReplyError:kr,AbortError:bt,InterruptError:br}});var Le=y((ky,Ds)=>{"use strict";var tc=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?Ms():Ls();Ds.exports=tc});var $s=y(le=>{"use strict";Object.defineProperty(le,"__esModule",{value:!0});le.tryCatch=le.errorObj=void 0;le.errorObj={e:{}};var wr;function rc(r,e){try{let t=wr;
+    {RedisError:Ne,ParserError:Sr,ReplyError:kr,AbortError:bt,InterruptError:br}});var Le=y((wy,Ds)=>{"use strict";var tc=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?Ms():Ls();Ds.exports=tc});var $s=y(le=>{"use strict";Object.defineProperty(le,"__esModule",{value:!0});le.tryCatch=le.errorObj=void 0;le.errorObj={e:{}};var wr;function rc(r,e){try{let t=wr;
     return wr=null,t.apply(this,arguments)}catch(t){return le.errorObj.e=t,le.errorObj}}function nc(r){return wr=r,rc}le.tryCatch=nc});var ge=y(_r=>{"use strict";Object.defineProperty(_r,"__esModule",{value:!0});var De=$s();function Bs(r){setTimeout(function(){throw r},0)}function sc(r,e,t){return typeof e==
     "function"&&r.then(n=>{let s;t!==void 0&&Object(t).spread&&Array.isArray(n)?s=De.tryCatch(e).apply(void 0,[null].concat(n)):s=n===void 0?De.tryCatch(e)(null):De.
     tryCatch(e)(null,n),s===De.errorObj&&Bs(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=De.tryCatch(e)(n);s===De.errorObj&&Bs(s.e)}),
-    r}_r.default=sc});var Er=y(qs=>{qs.default=class{}});var wt=y((Ty,Hs)=>{"use strict";var Us=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,
+    r}_r.default=sc});var Er=y(qs=>{qs.default=class{}});var wt=y((xy,Hs)=>{"use strict";var Us=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,
     29431,25302,37689,33560,45947,41818,54205,50076,62463,58334,9314,13379,1056,5121,25830,29895,17572,21637,42346,46411,34088,38153,58862,62927,50604,54669,13907,9842,
     5649,1584,30423,26358,22165,18100,46939,42874,38681,34616,63455,59390,55197,51132,18628,22757,26758,30887,2112,6241,10242,14371,51660,55789,59790,63919,35144,39273,
     43274,47403,23285,19156,31415,27286,6769,2640,14899,10770,56317,52188,64447,60318,39801,35672,47931,43802,27814,31879,19684,23749,11298,15363,3168,7233,60846,64911,
@@ -3312,7 +3312,7 @@ data:
     return new Promise((n,s)=>{let i=setTimeout(()=>{s(new Error(`Connection handoff was not completed within ${t}ms`))},t);i.unref?.(),e.then(o=>{clearTimeout(i),n(
     o)},o=>{clearTimeout(i),s(o)})})}relaxTimeouts(){try{let e=this.commandTimeoutPolicy();e&&typeof this.connection.options.commandTimeout=="number"&&this.connection.
     extendPendingCommandTimeouts(e),this.connection.rearmSocketTimeout()}catch(e){C("failed to relax timeouts: %s",e)}}restoreSocketTimeout(){C("all windows closed;\
-     restoring normal socket timeout");try{this.connection.rearmSocketTimeout()}catch(e){C("failed to restore socket timeout: %s",e)}}};j.default=Cn});var Eo=y((gh,_o)=>{"use strict";function R(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
+     restoring normal socket timeout");try{this.connection.rearmSocketTimeout()}catch(e){C("failed to restore socket timeout: %s",e)}}};j.default=Cn});var Eo=y((kh,_o)=>{"use strict";function R(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
     3,this._list=new Array(4))}R.prototype.peekAt=function(e){var t=e;if(t===(t|0)){var n=this.size();if(!(t>=n||t<-n))return t<0&&(t+=n),t=this._head+t&this._capacityMask,
     this._list[t]}};R.prototype.get=function(e){return this.peekAt(e)};R.prototype.peek=function(){if(this._head!==this._tail)return this._list[this._head]};R.prototype.
     peekFront=function(){return this.peek()};R.prototype.peekBack=function(){return this.peekAt(-1)};Object.defineProperty(R.prototype,"length",{get:function(){return this.
@@ -3472,7 +3472,7 @@ data:
     Object.defineProperty(g,"SocketTimeoutDuringMaintenanceError",{enumerable:!0,get:function(){return Gt.SocketTimeoutDuringMaintenanceError}});g.ReplyError=Le().ReplyError;
     Object.defineProperty(g,"Promise",{get(){return console.warn("ioredis v5 does not support plugging third-party Promise library anymore. Native Promise will be u\
     sed."),Promise},set(r){console.warn("ioredis v5 does not support plugging third-party Promise library anymore. Native Promise will be used.")}});function hf(r,e){
-    console.log(r?"Error: "+r:"Reply: "+e)}g.print=hf});var Vp={};Ml(Vp,{BASIC_CHECKS:()=>xl});module.exports=Il(Vp);var b=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},S=class extends Error{};
+    console.log(r?"Error: "+r:"Reply: "+e)}g.print=hf});var zp={};Ml(zp,{BASIC_CHECKS:()=>xl});module.exports=Il(zp);var b=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},S=class extends Error{};
     function v(r){return r.length===0?"none":r.join(", ")}async function W(r,e,t){let n=await Promise.allSettled(r.map(e)),s=n.flatMap(o=>o.status==="fulfilled"&&o.
     value!==void 0?[o.value]:[]);if(s.length>0)throw new b(v(s),t.expected,t.fix);let i=n.flatMap(o=>o.status==="rejected"?[w(o.reason)]:[]);if(i.length>0)throw new S(
     v(i))}function w(r){return r instanceof Error?r.message:String(r)}function is(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
@@ -3480,7 +3480,7 @@ data:
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:Ce("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},
     maxLag:Ce("MAX_LAG",1e3),isDurable:yt("HOLDS_REPLIES"),syncsWrites:yt("SYNCS_WRITES"),detectNodeLoss:yt("DETECT_NODE_LOSS"),switchOverOnSlowDisk:yt("SWITCH_OVER\
     _ON_SLOW_DISK"),grace:Ce("GRACE",1e3,1)};function Ce(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(r,t,864e5/e)*e}}function yt(r){return{variable:r,write:e=>e?
-    "yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function Ll(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var Qp=Object.keys(Nl);var lr=require("node:net"),ls=require("node:tls");function B(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
+    "yes":"no",read:e=>e.oneOf(r,["yes","no"])==="yes"}}function Ll(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var Jp=Object.keys(Nl);var lr=require("node:net"),ls=require("node:tls");function B(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(
     t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{host:n,port:s}:void 0}function k({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}function cs({user:r,
     password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function ds(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(r)}var Dl=1e4,
     as=Buffer.allocUnsafe(64*1024);function Oe({host:r,port:e,path:t,tls:n},s){let o=s&&{buffer:as,callback:l=>(s?.(as.subarray(0,l)),!0)},a={host:r,port:e,onread:o,
@@ -3500,7 +3500,7 @@ data:
     y commas");return n(s).filter(i=>i!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.push(`${e} must be ${n}, ${s===void 0?
     "but is not set":`got '${s}'`}`),"")}};function cr(r){return r.split(" ").filter(e=>e!=="")}function jl(r){return(0,ys.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
     test(r)}var gs="/switchover";var E=3e3,Ae=2e3,Y=500,mt=2e3,Ss=15e3,gt=6e4,ks=300,ur=7,bs={switchover:60,observe:300},ws={min:10,max:600},fr={default:4,max:8},_s=50,Es=200,Ts=6e4,G={promotable:15e3,
-    flowing:1e4,steady:1e3,readBack:3e4},sy=G.promotable+G.flowing+4e4+2*G.readBack;var Hl=["verify","switchover","observe"];function Rs(r){let e={MODE:"verify",READY_TIMEOUT:`${ks}`};return hs({...e,...r},t=>{let n=t.oneOf("MODE",Hl),s=zl(t,"P\
+    flowing:1e4,steady:1e3,readBack:3e4},oy=G.promotable+G.flowing+4e4+2*G.readBack;var Hl=["verify","switchover","observe"];function Rs(r){let e={MODE:"verify",READY_TIMEOUT:`${ks}`};return hs({...e,...r},t=>{let n=t.oneOf("MODE",Hl),s=zl(t,"P\
     ASSWORD_FILE");return{mode:n,topology:t.text("TOPOLOGY",/^[a-z]([-a-z0-9]*[a-z0-9])?$/,"a topology's name"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters\
     , digits, '.', '-', '_'"),sentinels:Fl(t),...t.has("HOLDS_REPLIES")&&{isDurable:!0},services:Wl(t),servers:t.number("EXPECTED_SERVERS",1),quorum:t.number("EXPEC\
     TED_QUORUM",1),minReplicas:t.number("EXPECTED_MIN_REPLICAS",0),maxLagSeconds:t.number("EXPECTED_MAX_LAG",0),agentPort:t.has("AGENT_PORT")?t.number("AGENT_PORT",
@@ -3584,7 +3584,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-16951dbe
+  name: cache-verify-7ae80c8d
 data:
   verify.cjs.part2: |
     ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))Nn(t,e);this.settleReady(e),this.settleClosed(e)}}};async function Ln(r,e,t=1e3,n){
@@ -3606,7 +3606,7 @@ data:
     this.redis.on("error",t=>{this.lastError=t})}async ask(e,...t){try{return this.redis.status==="wait"&&await this.connect(),await this.redis.call(e,...t)}catch(n){
     throw this.explained(n)}}close(){this.redis.disconnect()}async connect(){let e=this.redis.connect().then(()=>!0);if(!await re(2*E,e))throw new Error("connecting\
      timed out")}explained(e){let n=!Qt(e)&&/Connection is closed|max retries per request/.test(w(e))?this.lastError??e:e;if(Qt(n))return new he(n.message);let s=/timed? ?out/i.
-    test(w(n))?ot():w(n);return new ye(`${this.address}: ${s}`)}};function Qt(r){return r instanceof Xt.ReplyError}var Ho=require("node:crypto");var Jt="redis-sentinel:",Gh=`${Jt}agent:mark`,Vh=`${Jt}agent:confirm`;var He=class{prefix=`${Jt}verification:${(0,Ho.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}:${e}`}toWrite(e){let t=this.name(
+    test(w(n))?ot():w(n);return new ye(`${this.address}: ${s}`)}};function Qt(r){return r instanceof Xt.ReplyError}var Ho=require("node:crypto");var Jt="redis-sentinel:",Yh=`${Jt}agent:mark`,zh=`${Jt}agent:confirm`;var He=class{prefix=`${Jt}verification:${(0,Ho.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}:${e}`}toWrite(e){let t=this.name(
     e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var Qo=require("node:timers/promises");var Yo=require("node:dns/promises");function Of(r){let e=jn(r),t=n=>Number(e.get(n)??-1);return{master:Hn(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
     replicaCount:t("num-slaves"),otherSentinelCount:t("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:t("last-ok-ping-reply"),monitorsReplica:e.
     get("role-reported")==="slave"||void 0}}function Af(r){return F(r)?r.map(e=>Hn(jn(e))):[]}function Mf(r){return(F(r)?r.map(jn):[]).map(t=>({...Hn(t),priority:Number(
@@ -3664,27 +3664,28 @@ data:
      did not catch up with the master within ${Ae} ms`)}function er(r,e){return r.ask("EVAL_RO",Uf,"1",e)}var Zo=8379;var ea=8381;var Fn=6381;function ta(r){return r.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let t=n=>{let s=` ${e}`.indexOf(` ${n}=`);return s<0?"":e.slice(s+n.length+1).split(" ",1)[0]??""};return{host:Kf(t("\
     addr")),field:t}})}function ra({field:r}){return r("flags").includes("U")}var zf="an address behind the relay";function Kf(r){return r.startsWith("/")?zf:r.replace(
-    /:\d+$|[[\]]/g,"")}var na="backup";var Wn="aUTH";var ia=20;async function aa({settings:r}){let{sentinels:e}=r,t={expected:`port ${6379} for the master and ${Fn} for replicas`,fix:"wait until the rolling update\
-     to the durable profile has replaced every pod"};return await xe(e,r,t,async n=>{let s=await Zt(n,r.masterName,E);if("kind"in s)throw Te(s,n.address);let i=[...s.
-    master.port===6379?[]:[s.master],...s.replicas.filter(({port:o})=>o!==Fn)];return i.length===0?void 0:`${n.address} returns ${v(i.map(k))}`}),`all ${e.length} S\
-    entinels send clients to the relay`}async function la({client:r,keys:e,settings:t}){let n=e.toWrite("held");for(let s=0;s<ia;s++){let i=Number((await oa(r)).get(
+    /:\d+$|[[\]]/g,"")}var na="backup";var Wn="aUTH";var ia=20,Qf=10;async function aa({settings:r}){let{sentinels:e}=r,t={expected:`port ${6379} for the master and ${Fn} for replicas`,fix:"wait until the rolling \
+    update to the durable profile has replaced every pod"};return await xe(e,r,t,async n=>{let s=await Zt(n,r.masterName,E);if("kind"in s)throw Te(s,n.address);let i=[
+    ...s.master.port===6379?[]:[s.master],...s.replicas.filter(({port:o})=>o!==Fn)];return i.length===0?void 0:`${n.address} returns ${v(i.map(k))}`}),`all ${e.length}\
+     Sentinels send clients to the relay`}async function la({client:r,keys:e,settings:t}){let n=e.toWrite("held");for(let s=0;s<ia;s++){let i=Number((await oa(r)).get(
     "master_repl_offset"));await r.ask("SET",n,String(s),"EX","60");let o=Yt(await oa(r)).filter(a=>a.offset>i).length;if(!(o>=t.minReplicas))throw new b(`a write w\
     as acknowledged when only ${o} replicas had confirmed it`,`at least ${t.minReplicas}`,"check that the master's pod runs the gateway container, and that its Serv\
     ice has not been edited")}return`all ${ia} test writes were acknowledged only after ${t.minReplicas} of the replicas had confirmed them`}async function ca({survey:r,
     settings:e}){let t={expected:"every application to connect through the relay",fix:"point these clients to the Sentinels or the master Service, and restart them"};
-    return await xe(te(await r()),e,t,async n=>{let s=Qf(String(await n.ask("CLIENT","LIST")));return s.length===0?void 0:`${v(s)} connected directly to ${n.address}`}),
-    "no application is connected directly to a server"}function Qf(r){let e=ta(r).filter(n=>!ra(n)).map(({host:n,field:s})=>({host:n,isOwn:/^(agent|sentinel)-/.test(
-    s("name"))||/[MS]/.test(s("flags"))||["mover",na].includes(s("user"))})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);return[...new Set(
-    e.map(({host:n})=>n))].filter(n=>!t.has(n))}async function oa(r){return je(String(await r.ask("INFO","replication")))}function da(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var Xf=1;function Fe(r){return da(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),Xf)}var tr=require("node:http");function ua(r,e){let t=()=>Oe(r).setTimeout(e.timeout??0);return(0,tr.request)({host:r.host,port:r.port,...e,createConnection:t})}function lt(r,e){return new Promise(
+    return await xe(te(await r()),e,t,async n=>{let s=Xf(String(await n.ask("CLIENT","LIST")));return s.length===0?void 0:`${v(s)} connected directly to ${n.address}`}),
+    "no application is connected directly to a server"}function Xf(r){let e=ta(r).filter(n=>!ra(n)&&!Jf(n)).map(({host:n,field:s})=>({host:n,isOwn:/^(agent|sentinel)-/.
+    test(s("name"))||/[MS]/.test(s("flags"))||["mover",na].includes(s("user"))})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);return[...new Set(
+    e.map(({host:n})=>n))].filter(n=>!t.has(n))}function Jf({field:r}){return Number(r("age"))<Qf&&["NULL","auth","hello","ping"].includes(r("cmd"))}async function oa(r){
+    return je(String(await r.ask("INFO","replication")))}function da(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var Zf=1;function Fe(r){return da(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),Zf)}var tr=require("node:http");function ua(r,e){let t=()=>Oe(r).setTimeout(e.timeout??0);return(0,tr.request)({host:r.host,port:r.port,...e,createConnection:t})}function lt(r,e){return new Promise(
     (t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(e)})}async function Gn(r,e=Number.POSITIVE_INFINITY){let t=[],n=0;for await(let s of r){if(n+=s.length,n>e)throw new Error(`the file is larger than ${e} bytes`);t.push(
     s)}return Buffer.concat(t).toString()}async function We(r){return Gn(await lt((0,tr.request)(r)))}var fa=require("node:timers/promises"),Vn=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
     this.delayMs=Math.min(2*t,this.maxMs),await(0,fa.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Ge(r,e){let{delayMs:t,maxDelayMs:n=t,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new Vn(t,n);for(let c=1;;c++){try{return await r()}catch(d){if(performance.now()>
-    a)throw d;o?.(d,c)}await l.wait(i)}}var Jf=["AgentsUnreachable","FailoverImpossible"];async function pa({settings:r,survey:e}){let t=B(P(await e())[0]??"")?.host;if(t===void 0)throw new S("no Sent\
-    inel reports a master");return Ge(()=>Zf(t,r.agentPort),{delayMs:Y,timeoutMs:mt})}async function Zf(r,e){let t=await We({host:r,port:e,path:"/status",timeout:E}).
+    a)throw d;o?.(d,c)}await l.wait(i)}}var ep=["AgentsUnreachable","FailoverImpossible"];async function pa({settings:r,survey:e}){let t=B(P(await e())[0]??"")?.host;if(t===void 0)throw new S("no Sent\
+    inel reports a master");return Ge(()=>tp(t,r.agentPort),{delayMs:Y,timeoutMs:mt})}async function tp(r,e){let t=await We({host:r,port:e,path:"/status",timeout:E}).
     catch(o=>{throw new S(`the agent of the master ${r} does not reply: ${w(o)}`)}),{conditions:n,known:s}=Fe(t);if(!n||s?.servers[s.plan.me]?.info?.role!=="master")
-    throw new S(`the agent at ${r} does not report its server as master`);let i=n.filter(({type:o})=>Jf.includes(o));if(i.length===0)return"the other pods can repla\
+    throw new S(`the agent at ${r} does not report its server as master`);let i=n.filter(({type:o})=>ep.includes(o));if(i.length===0)return"the other pods can repla\
     ce the master";throw new b(`that the master's agent reports "${i.map(({message:o})=>o).join(" ")}"`,"that the other pods can replace the master",`start all pods\
     , and allow traffic between them, including port ${ea}`)}var ha=require("node:timers/promises");var ya={VolumeNotWritable:{finding:"error",blocksStart:!0,fix:"Give the volume's folder to that user with `chown -R` on its node, or set `pod.securityContext.ru\
     nAsUser` to its owner if that is not root: see docs/runbooks.md#redissentinelvolumenotwritable"},VolumeTooNew:{finding:"error",blocksStart:!0,fix:"Synthesize th\
@@ -3692,11 +3693,11 @@ data:
     finding:"error",blocksStart:!0,fix:"Give each PersistentVolume its own folder: see docs/runbooks.md#redissentinelvolumeshared"},LauncherUnreachable:{finding:"er\
     ror",blocksStart:!0,fix:"Remove `pod.runtimeClassName`, or make the runtime share the volume `run`: see docs/platforms.md#gvisor"},HelloIgnored:{finding:"error",
     fix:"Set `engine` to a tested version: see docs/runbooks.md#redissentinelhelloignored"},HardLinksUnsupported:{finding:"warning",fix:"Use block storage instead o\
-    f a file share: see docs/runbooks.md#redissentinelhardlinksunsupported"}};var ep=2e3,tp=1e4;async function ma({settings:{memberAgents:r=[]}}){let e=async o=>{let a=await rr(o);if(!a.known||a.isTestingSentinel)throw new S(`the agent of\
-     ${o.host} has no result yet`);return Sa(o,a)},t={delayMs:Y,timeoutMs:tp},n=await Promise.allSettled(r.map(o=>Ge(()=>e(o),t))),s=ka(n);ba(s.filter(({finding:o})=>o===
+    f a file share: see docs/runbooks.md#redissentinelhardlinksunsupported"}};var rp=2e3,np=1e4;async function ma({settings:{memberAgents:r=[]}}){let e=async o=>{let a=await rr(o);if(!a.known||a.isTestingSentinel)throw new S(`the agent of\
+     ${o.host} has no result yet`);return Sa(o,a)},t={delayMs:Y,timeoutMs:np},n=await Promise.allSettled(r.map(o=>Ge(()=>e(o),t))),s=ka(n);ba(s.filter(({finding:o})=>o===
     "error"));for(let o of n)if(o.status==="rejected")throw o.reason;let i=`all ${r.length} pods can use their volume, runtime and engine`;return s.length===0?i:`${i}\
     , with a warning: ${s.map(({found:o})=>o).join(" ")}`}async function ga({memberAgents:r=[]},e,t){let n=new AbortController,s=async()=>{for(;;){await(0,ha.setTimeout)(
-    ep,void 0,{signal:n.signal});let i=r.map(async o=>Sa(o,await rr(o)));ba(ka(await Promise.allSettled(i)).filter(({blocksStart:o})=>o))}};try{return await Promise.
+    rp,void 0,{signal:n.signal});let i=r.map(async o=>Sa(o,await rr(o)));ba(ka(await Promise.allSettled(i)).filter(({blocksStart:o})=>o))}};try{return await Promise.
     race([t(AbortSignal.any([e,n.signal])),s()])}finally{n.abort()}}async function rr({host:r,port:e}){let t=await We({host:r,port:e,path:"/status",timeout:E}).catch(
     n=>{throw new S(`the agent of ${r} does not reply: ${w(n)}`)});return Fe(t)}function Sa({host:r},{conditions:e=[]}){let t=ya;return e.flatMap(({type:n,message:s})=>{
     let i=t[n];return i?[{...i,found:`${r}: ${s}`}]:[]})}function ka(r){return r.flatMap(e=>e.status==="fulfilled"?e.value:[])}function ba(r){if(r.length!==0)throw new b(
@@ -3708,16 +3709,16 @@ data:
     i=[],o=[];return(t==="all"?o:i).push(...s),(t!==void 0?o:i).push(...n),{withPassword:i,withoutPassword:o}}function Pa(r,e){if(e===0)return`refused on all ${r} s\
     ervers and Sentinels`;let t=`${e} servers and Sentinels have no password, as configured`;return r===0?`all ${t}`:`refused on ${r}; ${t}`}async function Yn(r,{settings:e},t,n){
     let s=await Re(r,{tls:e.tls},o=>o.errorOf(...t)),i=t[0]===Wn?"with a wrong password":"without a password";if(s===void 0)return n&&`${k(r)} accepts clients ${i}`;
-    if(!(n&&s.startsWith(n)))return`${k(r)} replied '${s}' ${i}`}var rp=864e5;async function va({survey:r,settings:e}){let t=[...te(await r()),...e.sentinels],n=[],
-    s=Number.POSITIVE_INFINITY;await W(t,async a=>{let l=await np(a,e);n.push(l);let c=Date.parse(l.valid_to);s=Math.min(s,c);let d=(c-Date.now())/rp;return d<ur?`t\
+    if(!(n&&s.startsWith(n)))return`${k(r)} replied '${s}' ${i}`}var sp=864e5;async function va({survey:r,settings:e}){let t=[...te(await r()),...e.sentinels],n=[],
+    s=Number.POSITIVE_INFINITY;await W(t,async a=>{let l=await ip(a,e);n.push(l);let c=Date.parse(l.valid_to);s=Math.min(s,c);let d=(c-Date.now())/sp;return d<ur?`t\
     he certificate of ${k(a)} expires in ${d.toFixed(1)} days, on ${wa(c)}`:void 0},{expected:`certificates that are valid for at least ${ur} more days`,fix:"renew \
     the certificate in its Secret; see docs/day-2.md#renew-the-certificate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,Ea.checkServerIdentity)(o,a)))throw new b(
     `a certificate does not include ${o}`,"the host of 'access.external' in every certificate","add the host to the certificate in its Secret");return`verified on ${t.
-    length} servers and Sentinels; the earliest expiry is on ${wa(s)}`}function np({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Oe({host:r,port:e,tls:t}),
+    length} servers and Sentinels; the earliest expiry is on ${wa(s)}`}function ip({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Oe({host:r,port:e,tls:t}),
     o=a=>s(new ye(`${k({host:r,port:e})}: ${a}`));i.setTimeout(E,()=>i.destroy(new Error(ot()))),i.once("error",({message:a})=>o(a)),i.once("close",()=>o("the conne\
-    ction was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function wa(r){return new Date(r).toISOString().slice(0,10)}var Ca=require("node:timers/promises");async function Oa(r,e,t){let n=async s=>{for(;;){let i=await sp(s,r).catch(w);if(i===void 0||Date.now()>=e)return i;await(0,Ca.setTimeout)(Y,void 0,{signal:t})}};
+    ction was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),i.destroy()})})}function wa(r){return new Date(r).toISOString().slice(0,10)}var Ca=require("node:timers/promises");async function Oa(r,e,t){let n=async s=>{for(;;){let i=await op(s,r).catch(w);if(i===void 0||Date.now()>=e)return i;await(0,Ca.setTimeout)(Y,void 0,{signal:t})}};
     return await W(r.services,n,{expected:"a reply through every Service",fix:`run cdk8s-redis-sentinel status ${r.topology} to find the broken Service, proxy or Ne\
-    tworkPolicy`}),`replies through ${v(r.services.map(({address:s})=>k(s)))}`}function sp({address:r,target:e},t){let{user:n,tls:s}=t,{password:i}=t,o={user:n,password:i,
+    tworkPolicy`}),`replies through ${v(r.services.map(({address:s})=>k(s)))}`}function op({address:r,target:e},t){let{user:n,tls:s}=t,{password:i}=t,o={user:n,password:i,
     tls:s&&{...s,checkServerIdentity:()=>{}}};return Re(r,o,async a=>{let[l]=await a.ask("ROLE");return(e==="read"?l==="slave"||l==="master":l===e)?void 0:`${a.address}\
      routes to a ${l}`})}var nr="if a rolling update is in progress, wait until it has finished. Otherwise,";async function Aa({survey:r}){let e=await r(),t=Kn(e),n=e.sentinels.flatMap(
     ({address:i,failure:o})=>o?[`${i} (${o})`]:[]);if(n.length>0)throw new b(`no reply from ${v(n)}`,`a reply from all ${e.sentinels.length} Sentinels`,"check the l\
@@ -3735,13 +3736,13 @@ data:
     map(({address:i,view:o})=>`SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel","bring the unreachable Sentinels ba\
     ck, because no failover is possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and CKQUORUM is OK`}function Kn(r){let e=r.
     sentinels.flatMap(({address:t,view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new S("no Sentinel replies any more");return e}async function Na({survey:r,
-    settings:e}){let t=await r(),n=ip(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, but its ROLE is ${n.view.role}`],
-    ...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...op(t,n.address),...t.sentinels.flatMap(({address:o,view:a})=>a?ap(
+    settings:e}){let t=await r(),n=ap(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, but its ROLE is ${n.view.role}`],
+    ...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...lp(t,n.address),...t.sentinels.flatMap(({address:o,view:a})=>a?cp(
     o,a.replicas,s):[])];if(i.length>0)throw new b(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`${nr} run cdk8s-redis-senti\
-    nel status ${e.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked replicas`}function ip(r){
+    nel status ${e.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked replicas`}function ap(r){
     let[e]=P(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new S(`master ${e??"unknown"}: ${t?.failure??"no Sentinel reports a master"}`);return t}
-    function op(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="replica"?[`${t} is a seco\
-    nd ${n.role}`]:n.follows!==e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}'`])}function ap(r,e,t){let n=e.
+    function lp(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="replica"?[`${t} is a seco\
+    nd ${n.role}`]:n.follows!==e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}'`])}function cp(r,e,t){let n=e.
     filter(s=>me(s)!=="").map(s=>`Sentinel ${r} sees ${k(s)} ${me(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} replicas`,...n]}var zn="replicated b\
     y the verification";async function La(r){let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;await e.ask("SET",s,zn);let o=Date.now(),a=await e.
     ask("WAIT",String(i),String(Ae)),l=Date.now()-o;if(Number(a)!==i)throw new b(`WAIT confirmed a write on only ${a} of the replicas within ${Ae} ms`,`${i}`,"find \
@@ -3755,18 +3756,18 @@ data:
     let n=t.map(([o,a])=>`${o} ${a}`).join(", "),s=t.map(([o,a])=>`CONFIG SET ${o} ${a}`).join(", "),i={expected:`${n} on each server`,fix:`${nr} run ${s} on these \
     servers with 'cdkrs cli', and find the client that changed the configuration`};return await xe(te(await r()),e,i,async o=>{let a=/^min_slaves_good_slaves:/m.test(
     String(await o.ask("INFO","replication")));if(a!==e.minReplicas>0)return`that writes require ${a?"replicas":"no replica"} on ${o.address}`;let l=B(o.address)?.host;
-    if(l===void 0||e.agentPort===void 0)return;let c=await lp({host:l,port:e.agentPort});if(!t.every(([d,u])=>c[d]===u))return`${t.map(([d])=>`${d} ${c[d]}`).join("\
-    , ")} on ${o.address}`}),`${n} on each server`}async function lp(r){let{known:e,settingChanges:t=[]}=await rr(r);if(!e)throw new S(`the agent of ${r.host} is st\
+    if(l===void 0||e.agentPort===void 0)return;let c=await dp({host:l,port:e.agentPort});if(!t.every(([d,u])=>c[d]===u))return`${t.map(([d])=>`${d} ${c[d]}`).join("\
+    , ")} on ${o.address}`}),`${n} on each server`}async function dp(r){let{known:e,settingChanges:t=[]}=await rr(r);if(!e)throw new S(`the agent of ${r.host} is st\
     arting`);let n=t.filter(({isRestored:s})=>!s);return{"min-replicas-to-write":e.plan.minReplicas,"min-replicas-max-lag":e.plan.maxLag/1e3,...Object.fromEntries(n.
-    map(({setting:s,found:i})=>[s,Number(i)]))}}var ar=require("node:crypto"),ul=require("node:stream/consumers"),dt=require("node:timers/promises");var Qn=require("node:crypto");function cp(r,e){return(0,Qn.createHmac)("sha256",e).update(r).digest("hex")}function qa(r,e,t){return cp(`switchover ${r} ${e}`,t)}function Ua(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var ja="/incarnation",Ha="x-signature";function dp(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&Ua(
-    n,s)<=0}function Fa(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!dp(r)}function Wa(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
+    map(({setting:s,found:i})=>[s,Number(i)]))}}var ar=require("node:crypto"),ul=require("node:stream/consumers"),dt=require("node:timers/promises");var Qn=require("node:crypto");function up(r,e){return(0,Qn.createHmac)("sha256",e).update(r).digest("hex")}function qa(r,e,t){return up(`switchover ${r} ${e}`,t)}function Ua(r,e){let t=({role:n})=>+(n==="active");return r.term-e.term||r.version-e.version||t(r)-t(e)}var ja="/incarnation",Ha="x-signature";function fp(r){let{phase:e,load:t,writer:n}=r??{};if(e!=="receiving"||!t?.replaces)return!1;let s=t.replaces.writer;return!n||n.role==="active"||s!==void 0&&Ua(
+    n,s)<=0}function Fa(r){return r?.writer?.role==="standby"&&r.writer.syncedAt!==void 0&&!fp(r)}function Wa(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.
     find((t,n)=>t?.head===n&&e(n))?.head}function Ga(r,e){let t=[...r].sort((l,c)=>l-c),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
-    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var up=2e3;function Va(r,e,t,n){let{acks:s}=e,i=Ka(s,t),o=Ga(s.map(({at:u})=>u),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:c=null,healthyAt:d}=r;return{
+    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var pp=2e3;function Va(r,e,t,n){let{acks:s}=e,i=Ka(s,t),o=Ga(s.map(({at:u})=>u),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:c=null,healthyAt:d}=r;return{
     from:a,to:l,outageMs:Math.round(o.ms),healthyMs:d===void 0?null:Math.round(d-(r.orderedAt??o.from)),pausedMs:c===null?null:Math.round(c),writers:n,acknowledged:s.
     length,lost:i.length,confirmed:s.filter(({confirmed:u})=>u).length,lostConfirmed:i.filter(({confirmed:u})=>u).length,refused:e.refused,unanswered:e.unanswered}}
     function Ya(r,{acks:e},t,n){let s=[],i=Ka(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
     length} acknowledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"check the logs of the Sentinels and agents for a split brain, or for a FAILOVER th\
-    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:c})=>Math.max(l,c),r.began);return a>up?s.push({found:`\
+    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:c})=>Math.max(l,c),r.began);return a>pp?s.push({found:`\
     no write acknowledged in the last ${Qa(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
     to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel status to find the caus\
     e. If the recovery was only slow, raise the drill's 'limit'"}),s}function za(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
@@ -3776,28 +3777,28 @@ data:
     disconnectTimeout:200,retryStrategy:()=>Xn,sentinelRetryStrategy:()=>Xn,sentinelReconnectStrategy:()=>1e3,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,
     enableOfflineQueue:!1,reconnectOnError:t=>t.message.startsWith("READONLY")});for(let t of["error","sentinelError"])this.redis.on(t,n=>{this.lastError=w(n)});this.
     redis.on("end",()=>setTimeout(()=>this.reopen(),Xn))}get open(){return this.redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.
-    closed||this.redis.connect().catch(()=>{})}};var fp=500,pp=1800,ir=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new sr(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
+    closed||this.redis.connect().catch(()=>{})}};var yp=500,hp=1800,ir=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new sr(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
     resolve();stopped=!1;refusal="";start(){this.running=Promise.all(this.connections.map((e,t)=>this.write(e,t)))}get flowing(){return this.acknowledgedWriters.size===
     this.drill.writers}get lastError(){return this.refusal||(this.connections.find(({open:e})=>!e)?.lastError??"none")}async stop(){this.stopped=!0,await this.running;
     for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/_s,1e3*n*s/Ts),o=performance.now();for(let a=0;!this.
     stopped;a++)e.open?await this.writeOnce(e,t,String(a)):this.refused++,o=Math.max(o+i,performance.now()),await(0,Za.setTimeout)(Math.max(0,o-performance.now()))}async writeOnce({
-    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",pp),a=e.wait(i,fp).catch(()=>0);try{await o;let l=performance.
+    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",hp),a=e.wait(i,yp).catch(()=>0);try{await o;let l=performance.
     now();this.acknowledgedWriters.add(t),this.acks.push({key:s,value:n,at:l,confirmed:await a>=i})}catch(l){await a,Qt(l)?(this.refused++,this.refusal=w(l)):this.unanswered++}}},
     Ja=500,el=1e3;async function tl(r,e){let t=new Map;return await nl(r,e,"MGET",(n,s)=>{let i=F(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="string"?i[o]:
-    null)}),t}function rl(r,e){return nl(r,e,"UNLINK",()=>{})}async function nl(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let c=i??await Wo(yp(r),
+    null)}),t}function rl(r,e){return nl(r,e,"UNLINK",()=>{})}async function nl(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let c=i??await Wo(mp(r),
     o++);if(!(c instanceof V))throw new Error(pe(c));let d=await c.send([t,...l],el);if(i=d.kind==="reply"?c:void 0,d.kind==="reply")return d.reply;throw c.close(),
     new Error(pe(d))};try{for(let l=0;l<e.length;l+=Ja){let c=e.slice(l,l+Ja);n(c,await Ge(()=>a(c),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
-    function yp({masterName:r,sentinels:e,user:t,password:n,tls:s}){let i=el;return{masterName:r,sentinels:()=>e.map(o=>({...o,user:t,password:n,tls:s,connectTimeoutMs:i})),
+    function mp({masterName:r,sentinels:e,user:t,password:n,tls:s}){let i=el;return{masterName:r,sentinels:()=>e.map(o=>({...o,user:t,password:n,tls:s,connectTimeoutMs:i})),
     server:(o,a)=>({host:o,port:a,user:t,password:n,tls:s,connectTimeoutMs:i})}}var sl=require("node:http");function il(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[Wa(e)??-1];a&&t(a)});Promise.
-    allSettled(n).then(()=>t(void 0))})}var hp=64*1024;async function ol({host:r,port:e},t){let n=await lt((0,sl.request)({host:r,port:e,path:ja,timeout:t})),s=await Gn(
-    n,hp);return n.statusCode===200?JSON.parse(s):void 0}function Zn(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=P(r);return n===void 0||s.length>0?t:[...t,...mp(
-    r,n,e.servers-1)]}function mp(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
+    allSettled(n).then(()=>t(void 0))})}var gp=64*1024;async function ol({host:r,port:e},t){let n=await lt((0,sl.request)({host:r,port:e,path:ja,timeout:t})),s=await Gn(
+    n,gp);return n.statusCode===200?JSON.parse(s):void 0}function Zn(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=P(r);return n===void 0||s.length>0?t:[...t,...Sp(
+    r,n,e.servers-1)]}function Sp(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
     view.role!=="master")return[`the Sentinels report ${e} as master, but it is a ${n.view.role}`];let{online:s}=n.view;return s.length>=t?[]:[`${s.length} of ${t} \
     replicas linked to master ${e} (linked: ${v(s)})`]}function or(r,e){let t=P(r),n=r.sentinels.flatMap(({address:a,view:l})=>l?[{address:a,view:l}]:[]),s=r.servers.
     flatMap(({view:a})=>a?[a]:[]),i=s.filter(({role:a,link:l,follows:c})=>a==="replica"&&l==="connected"&&c===t[0]),o=s.find(({role:a})=>a==="master")?.goodReplicas;
-    return[...t.length>1?[`the Sentinels to agree on one of the masters ${v(t)}`]:[],...n.flatMap(({address:a,view:l})=>gp(l,e).map(c=>`Sentinel ${a}: ${c}`)),...i.
+    return[...t.length>1?[`the Sentinels to agree on one of the masters ${v(t)}`]:[],...n.flatMap(({address:a,view:l})=>kp(l,e).map(c=>`Sentinel ${a}: ${c}`)),...i.
     length<e.servers-1?[`${i.length} of ${e.servers-1} replicas report that they are connected to the master`]:[],...o!==void 0&&o<e.minReplicas?[`${o} replicas are\
-     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function gp(r,e){let t=o=>o.filter(a=>me(a)==="").length,n=me(r.master),s=e.sentinels.length-
+     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function kp(r,e){let t=o=>o.filter(a=>me(a)==="").length,n=me(r.master),s=e.sentinels.length-
     1,i=e.servers-1;return[...n===""?[]:[`sees the master as ${n}`],...t(r.otherSentinels)<s?[`sees ${t(r.otherSentinels)} of ${s} other Sentinels`]:[],...t(r.replicas)<
     i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function al(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await re(s-
     Date.now(),Pe(r),t)??o;let a=o===void 0?["the first replies"]:Zn(o,r),l=o===void 0||a.length>0?a:or(o,r);if(o!==void 0&&l.length===0)return o;let c=Date.now(),d=`${((c-
@@ -3809,68 +3810,68 @@ data:
      complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&d&&Fa(l))return"this site is a standby with a complete copy of the data. The rem\
     aining checks run only on an active site";if(i&&!r.drill&&d&&c?.state==="complete")return`receiving data: the copy of ${c.source} is complete. The remaining che\
     cks run only after the cutover`;let u=c?`the load from ${c.source} is ${c.state}`:"the load has not started",f=l?`receiving data: ${u}`:"the agents do not reply\
-    , or have not elected a server to receive the data";if(Date.now()>=n)throw new S(`not ready (READY_TIMEOUT): ${f}`);a(f),await ct(Y,n,t)}}async function fl(r,e){let t=await kp(r,e),n=new He,s=new ir(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await bp(
-    r,t,s);return await wp(r,o,s,a)}finally{await s.stop(),await rl(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
-    e within 30 minutes: ${w(o)}`)}),process.off("unhandledRejection",i)}}async function kp({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
+    , or have not elected a server to receive the data";if(Date.now()>=n)throw new S(`not ready (READY_TIMEOUT): ${f}`);a(f),await ct(Y,n,t)}}async function fl(r,e){let t=await wp(r,e),n=new He,s=new ir(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await _p(
+    r,t,s);return await Ep(r,o,s,a)}finally{await s.stop(),await rl(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
+    e within 30 minutes: ${w(o)}`)}),process.off("unhandledRejection",i)}}async function wp({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
     ({name:i})=>i);if(n.length>0)throw dl(`${v(n)} not healthy`,"Fix these checks first");let s=await hl(r,G.promotable,pl(r),e);if(typeof s!="string")return s;throw dl(
     s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function dl(r,e){return new S(`the drill was refused, because a failover \
-    needs full redundancy: ${r}. ${e}`)}async function bp({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=P(s),a=performance.now(),l=a+e.limitSeconds*1e3,c={from:o,
+    needs full redundancy: ${r}. ${e}`)}async function _p({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=P(s),a=performance.now(),l=a+e.limitSeconds*1e3,c={from:o,
     began:a},d,u=async f=>{let h=await hl(r,l-performance.now(),f,n);if(typeof h!="string")return h;throw new S(`the drill's limit of ${e.limitSeconds} s has expire\
-    d; still waiting for: ${h}`)};i.start();try{await Rp(i,n),await(0,dt.setTimeout)(G.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
-    running; switching over from the master ${o}`),c={...c,...await xp(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
-    l times out in ${e.limitSeconds} s`);let f=Ep(o);c={...c,to:P(await u(f)).find(h=>h!==o)},await u(()=>Tp(r,o)),await u(h=>[...f(h),...pl(r)(h)]),c={...c,healthyAt:performance.
+    d; still waiting for: ${h}`)};i.start();try{await Pp(i,n),await(0,dt.setTimeout)(G.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
+    running; switching over from the master ${o}`),c={...c,...await vp(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
+    l times out in ${e.limitSeconds} s`);let f=Rp(o);c={...c,to:P(await u(f)).find(h=>h!==o)},await u(()=>xp(r,o)),await u(h=>[...f(h),...pl(r)(h)]),c={...c,healthyAt:performance.
     now()},await(0,dt.setTimeout)(G.steady,void 0,{signal:n})}catch(f){if(n.aborted)throw n.reason;d=f}return await i.stop(),{timeline:{...c,ended:performance.now()},
-    failure:d}}async function wp({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof b?[]:[w(i)],a=new Map(s.acks.map(({key:d,value:u})=>[d,u])),l=`${s.
+    failure:d}}async function Ep({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof b?[]:[w(i)],a=new Map(s.acks.map(({key:d,value:u})=>[d,u])),l=`${s.
     acks.length} writes acknowledged, but not read back to check for losses`;try{a=await tl(r,[...a.keys()]);let d=Va(n,s,a,e.writers);t(d),l=za(d)}catch(d){o.push(
     `the writes could not be read back from a master: ${w(d)}`)}let c=Ya(n,s,a,e);if(i instanceof b&&c.unshift(i),c.length>0)throw new b([...c.map(d=>d.found),...o,
     l].join("; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(c.map(d=>d.fix))].join("; "));if(o.length>0)throw new S(
-    [...o,l].join("; "));return l}var _p=1e3;function pl(r){return e=>{let t=Zn(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
+    [...o,l].join("; "));return l}var Tp=1e3;function pl(r){return e=>{let t=Zn(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.
     filter(({priority:l})=>l===0)??[]).map(l=>`Sentinel ${i}: cannot promote ${k(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...or(e,r),...n,
-    ...s]}}function Ep(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
-    t ${r}`]}async function Tp({agentPort:r},e){if(r===void 0)return[];let t={host:B(e)?.host??e,port:r},n=await yl(t);return n?n.isStopping?[`the replacement of th\
+    ...s]}}function Rp(r){return e=>e.sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still repor\
+    t ${r}`]}async function xp({agentPort:r},e){if(r===void 0)return[];let t={host:B(e)?.host??e,port:r},n=await yl(t);return n?n.isStopping?[`the replacement of th\
     e pod of ${e}`]:[]:[`a reply from the agent at ${k(t)}`]}function yl(r){return We({...r,path:"/status",timeout:E}).then(Fe,()=>{})}async function hl(r,e,t,n){let s=Date.
-    now()+Math.max(e,_p),i=["the first replies"];for(;;){let o=Pe(r).then(async l=>({survey:l,lacking:await t(l)})),a=await re(s-Date.now(),o,n);if(a?.lacking.length===
-    0)return a.survey;if(i=a?.lacking??i,Date.now()>=s)return v(i);await ct(Es,s,n)}}async function Rp(r,e){let t=Date.now()+G.flowing;for(;!r.flowing;){if(Date.now()>
-    t){let n=G.flowing/1e3;throw new S(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,dt.setTimeout)(20,void 0,{signal:e})}}async function xp(r,e,t){
+    now()+Math.max(e,Tp),i=["the first replies"];for(;;){let o=Pe(r).then(async l=>({survey:l,lacking:await t(l)})),a=await re(s-Date.now(),o,n);if(a?.lacking.length===
+    0)return a.survey;if(i=a?.lacking??i,Date.now()>=s)return v(i);await ct(Es,s,n)}}async function Pp(r,e){let t=Date.now()+G.flowing;for(;!r.flowing;){if(Date.now()>
+    t){let n=G.flowing/1e3;throw new S(`some writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,dt.setTimeout)(20,void 0,{signal:e})}}async function vp(r,e,t){
     let{sentinels:n,servers:s}=await Pe(r),i=[...n,...s].flatMap(({address:f,failure:h})=>h?`${f}: ${h}`:[]);if(i.length>0)throw new S(`the switchover was refused, \
     and the master was not moved: ${v(i)}`);t.throwIfAborted();let[o=""]=P(e),a={host:B(o)?.host??o,port:Zo},l=Math.max(...e.sentinels.map(({view:f})=>f?.configEpoch??
-    0)),c=(0,ar.randomUUID)(),d=performance.now();await Pp(r,a,{id:c,epoch:l}).catch(f=>{throw new S(`the switchover request to the agent at ${k(a)} failed: ${w(f)}`)});
-    let u=await vp(a,c,t);if(u.outcome==="switched")return{orderedAt:d,pausedMs:u.writesPausedMs};throw new b(`the master's agent ${u.outcome} the switchover: ${u.reason}`,
-    "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function Pp({topology:r,password:e="",
+    0)),c=(0,ar.randomUUID)(),d=performance.now();await Cp(r,a,{id:c,epoch:l}).catch(f=>{throw new S(`the switchover request to the agent at ${k(a)} failed: ${w(f)}`)});
+    let u=await Op(a,c,t);if(u.outcome==="switched")return{orderedAt:d,pausedMs:u.writesPausedMs};throw new b(`the master's agent ${u.outcome} the switchover: ${u.reason}`,
+    "a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}async function Cp({topology:r,password:e="",
     tls:t},n,s){let i=JSON.stringify(s),o=(0,ar.createHash)("sha256").update(e).digest("hex"),a={[Ha]:qa(r,i,o)},l={method:"POST",path:gs,headers:a,timeout:E},c=await lt(
-    ua({...n,tls:t},l),i),d=await(0,ul.text)(c);if(c.statusCode!==202)throw new Error(d.trim())}async function vp(r,e,t){let n=performance.now()+4e4;for(;performance.
+    ua({...n,tls:t},l),i),d=await(0,ul.text)(c);if(c.statusCode!==202)throw new Error(d.trim())}async function Op(r,e,t){let n=performance.now()+4e4;for(;performance.
     now()<n;){await(0,dt.setTimeout)(250,void 0,{signal:t});let s=(await yl(r))?.switchovers?.find(i=>i.id===e);if(s)return s}throw new S(`the agent at ${k(r)} repo\
-    rted no result within ${4e4/1e3} s. It may have been restarted`)}async function ml(r,e,t,n){let s=[],i={waiting:t.waiting,checked:l=>{s.push(l),t.checked(l)}},o=Date.now()+r.readyTimeoutSeconds*1e3,a=await Cp(r,i,n);return a!==
-    void 0&&await Op(r,[...e,...Bp(r)],i,n),a!==void 0&&r.services.length>0&&s.every(({verdict:l})=>l==="healthy")&&i.checked(await ut("services",()=>Oa(r,o,n))),r.
-    drill!==void 0&&i.checked(await Ap(r,r.drill,s,t,n)),(a&&P(a)[0])??null}async function Cp(r,e,t){let n=Date.now(),s,i=async o=>{let a=n+r.readyTimeoutSeconds*1e3,
-    l=await cl(r,e.waiting,o,a);return l!==void 0?l:(s=await al(r,e.waiting,o,n),`${Lp(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)};return e.checked(await ut("\
-    readiness",()=>ga(r,t,i))),s}async function Op(r,e,t,n){let s=new at(r),i=new He,o,a=AbortSignal.any([n,AbortSignal.timeout(gt)]),l={settings:r,client:s,keys:i,
-    survey:()=>(o??=ll(r,a),o)};for(let d of e)t.checked(await Mp(d,l,a));let c=await Np(l);c!==void 0&&t.checked(c),s.close()}async function Ap(r,e,t,n,s){let i,o=c=>n.
-    waiting(c,"drill"),a=c=>{i=c},l=await ut("drill",()=>fl({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function Mp(r,e,t){
+    rted no result within ${4e4/1e3} s. It may have been restarted`)}async function ml(r,e,t,n){let s=[],i={waiting:t.waiting,checked:l=>{s.push(l),t.checked(l)}},o=Date.now()+r.readyTimeoutSeconds*1e3,a=await Ap(r,i,n);return a!==
+    void 0&&await Mp(r,[...e,...Up(r)],i,n),a!==void 0&&r.services.length>0&&s.every(({verdict:l})=>l==="healthy")&&i.checked(await ut("services",()=>Oa(r,o,n))),r.
+    drill!==void 0&&i.checked(await Ip(r,r.drill,s,t,n)),(a&&P(a)[0])??null}async function Ap(r,e,t){let n=Date.now(),s,i=async o=>{let a=n+r.readyTimeoutSeconds*1e3,
+    l=await cl(r,e.waiting,o,a);return l!==void 0?l:(s=await al(r,e.waiting,o,n),`${$p(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)};return e.checked(await ut("\
+    readiness",()=>ga(r,t,i))),s}async function Mp(r,e,t,n){let s=new at(r),i=new He,o,a=AbortSignal.any([n,AbortSignal.timeout(gt)]),l={settings:r,client:s,keys:i,
+    survey:()=>(o??=ll(r,a),o)};for(let d of e)t.checked(await Np(d,l,a));let c=await Dp(l);c!==void 0&&t.checked(c),s.close()}async function Ip(r,e,t,n,s){let i,o=c=>n.
+    waiting(c,"drill"),a=c=>{i=c},l=await ut("drill",()=>fl({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function Np(r,e,t){
     return ut(r.name,async()=>{let n=await re(gt,r.run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new S(
-    `the checks timed out after ${gt/1e3} s`);return n})}async function ut(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),Ip);return{name:r,
-    milliseconds:Date.now()-t,...n}}function Ip(r){return r instanceof b?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof he?{verdict:"\
-    unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see the server's log for this error"}:{verdict:"unknown",found:w(r)}}async function Np({client:r,
+    `the checks timed out after ${gt/1e3} s`);return n})}async function ut(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),Lp);return{name:r,
+    milliseconds:Date.now()-t,...n}}function Lp(r){return r instanceof b?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:r instanceof he?{verdict:"\
+    unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see the server's log for this error"}:{verdict:"unknown",found:w(r)}}async function Dp({client:r,
     keys:e,settings:t}){let n=e.toDelete;if(n.length===0)return;let s=await ut("clean-up",async()=>{let i=o=>o.ask("DEL",...n);try{return await i(r).catch(()=>Bn(new at(
-    t),i)),"deleted"}catch(o){throw new S(`test keys may remain (${w(o)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}function Lp(r){
+    t),i)),"deleted"}catch(o){throw new S(`test keys may remain (${w(o)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}function $p(r){
     let e=P(r),t=r.servers.find(({address:n})=>n===e[0])?.view?.online.length??0;return`${r.sentinels.length} Sentinels, master ${e.join(" or ")}, ${t} replicas lin\
-    ked`}var Dp=[{name:"sentinels",run:Aa},{name:"sentinel-mesh",run:Ma},{name:"quorum",run:Ia},{name:"servers",run:Na},{name:"replication",run:La},{name:"read-only",
-    run:Da},{name:"no-password",run:Ta},{name:"wrong-password",run:Ra},{name:"write-safety",run:Ba}],$p=[{name:"relay-addresses",run:aa},{name:"held-replies",run:la},
-    {name:"no-bypass",run:ca}];function Bp({tls:r,isDurable:e,agentPort:t,memberAgents:n,compareKeys:s}){return[...Dp,...t?[{name:"failover",run:pa}]:[],...n?[{name:"\
-    requirements",run:ma}]:[],...e?$p:[],...r?[{name:"certificates",run:va}]:[],...s?[{name:"data",run:Jo}]:[]]}var gl={healthy:0,unhealthy:1,unknown:2},qp={healthy:"\
+    ked`}var Bp=[{name:"sentinels",run:Aa},{name:"sentinel-mesh",run:Ma},{name:"quorum",run:Ia},{name:"servers",run:Na},{name:"replication",run:La},{name:"read-only",
+    run:Da},{name:"no-password",run:Ta},{name:"wrong-password",run:Ra},{name:"write-safety",run:Ba}],qp=[{name:"relay-addresses",run:aa},{name:"held-replies",run:la},
+    {name:"no-bypass",run:ca}];function Up({tls:r,isDurable:e,agentPort:t,memberAgents:n,compareKeys:s}){return[...Bp,...t?[{name:"failover",run:pa}]:[],...n?[{name:"\
+    requirements",run:ma}]:[],...e?qp:[],...r?[{name:"certificates",run:va}]:[],...s?[{name:"data",run:Jo}]:[]]}var gl={healthy:0,unhealthy:1,unknown:2},jp={healthy:"\
     ok",unhealthy:"FAIL",unknown:"?"};function Sl(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;
-    return pr(qp[t],e,t==="unknown"?`unknown: ${o}`:o)}function kl(r,e="readiness"){return pr("wait",e,r)}function bl(r){let e=t=>r.some(n=>n.verdict===t);return e(
+    return pr(jp[t],e,t==="unknown"?`unknown: ${o}`:o)}function kl(r,e="readiness"){return pr("wait",e,r)}function bl(r){let e=t=>r.some(n=>n.verdict===t);return e(
     "unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var es=is("verify"),wl=new Date,ts=[],_l=new AbortController,rs={waiting:(r,e)=>es({event:"waiting",message:kl(r,e)}),checked:r=>{ts.push(r),es({event:"check",message:Sl(
-    r),check:r})}};function El(r){process.once("SIGTERM",()=>_l.abort(new Error("the verification was terminated by SIGTERM"))),Up(r).then(e=>process.exit(e))}async function Up(r){
-    let e=null;try{let s=jp();s&&(e=await ml(s,r,rs,_l.signal))}catch(s){rs.checked({name:"verification",verdict:"unknown",milliseconds:0,found:w(s)})}let t=bl(ts),
+    r),check:r})}};function El(r){process.once("SIGTERM",()=>_l.abort(new Error("the verification was terminated by SIGTERM"))),Hp(r).then(e=>process.exit(e))}async function Hp(r){
+    let e=null;try{let s=Fp();s&&(e=await ml(s,r,rs,_l.signal))}catch(s){rs.checked({name:"verification",verdict:"unknown",milliseconds:0,found:w(s)})}let t=bl(ts),
     n={report:"redis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:t,exitCode:gl[t],startedAt:wl.toISOString(),
-    milliseconds:Date.now()-wl.getTime(),master:e,checks:ts};return es({event:"report",message:`${n.topology}: ${t}`,report:n}),n.exitCode}function jp(){try{return Rs(
-    process.env)}catch(r){if(!(r instanceof Ye))throw r;for(let e of r.problems)rs.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}var Rl="contract",Tl="written by the verification",xl=[{name:"ping",run:Gp},{name:"get-missing",run:Hp},{name:"set-get",run:Fp},{name:"del-get",run:Wp}];El(xl);
-    async function Hp({client:r,keys:e}){return ve("GET of a key that was never set",await r.ask("GET",e.name("missing")),null),"GET of a missing key returns null"}
-    async function Fp({client:r,keys:e}){let t=e.toWrite(Rl);return ve("SET",await r.ask("SET",t,Tl),"OK"),ve("GET of the key just set",await r.ask("GET",t),Tl),ve(
-    "TTL of a key set without expiry",await r.ask("TTL",t),-1),"SET stores a value without a TTL, and GET returns it"}async function Wp({client:r,keys:e}){let t=e.toWrite(
+    milliseconds:Date.now()-wl.getTime(),master:e,checks:ts};return es({event:"report",message:`${n.topology}: ${t}`,report:n}),n.exitCode}function Fp(){try{return Rs(
+    process.env)}catch(r){if(!(r instanceof Ye))throw r;for(let e of r.problems)rs.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}var Rl="contract",Tl="written by the verification",xl=[{name:"ping",run:Yp},{name:"get-missing",run:Wp},{name:"set-get",run:Gp},{name:"del-get",run:Vp}];El(xl);
+    async function Wp({client:r,keys:e}){return ve("GET of a key that was never set",await r.ask("GET",e.name("missing")),null),"GET of a missing key returns null"}
+    async function Gp({client:r,keys:e}){let t=e.toWrite(Rl);return ve("SET",await r.ask("SET",t,Tl),"OK"),ve("GET of the key just set",await r.ask("GET",t),Tl),ve(
+    "TTL of a key set without expiry",await r.ask("TTL",t),-1),"SET stores a value without a TTL, and GET returns it"}async function Vp({client:r,keys:e}){let t=e.toWrite(
     Rl);return ve("DEL of the test key",await r.ask("DEL",t),1),ve("GET of the key just deleted",await r.ask("GET",t),null),"DEL removes the key, and GET returns nu\
-    ll"}async function Gp({client:r}){let e=Date.now();await r.ask("PING");let t=Date.now(),n=await r.ask("PING");return ve("PING",n,"PONG"),`PONG in ${Date.now()-t}\
+    ll"}async function Yp({client:r}){let e=Date.now();await r.ask("PING");let t=Date.now(),n=await r.ask("PING");return ve("PING",n,"PONG"),`PONG in ${Date.now()-t}\
      ms (found and connected in ${t-e} ms)`}function ve(r,e,t){if(e!==t)throw new b(`${r} returned ${JSON.stringify(e)}`,JSON.stringify(t),"check for a renamed comm\
     and, or for another client that writes the same keys")}0&&(module.exports={BASIC_CHECKS});
     // This file contains the following third-party packages.

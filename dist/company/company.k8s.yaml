@@ -872,11 +872,11 @@ metadata:
       ConfigMap/company-config-2634f80a
       ConfigMap/company-gateway-6973dac8
       ConfigMap/company-internal-auth-8e729965
-      ConfigMap/company-verify-b4ece3f1
-      ConfigMap/company-verify-16951dbe
+      ConfigMap/company-verify-37a0b849
+      ConfigMap/company-verify-7ae80c8d
       Job.batch/company-auth-1d4f010f
       Job.batch/company-internal-auth-59f08cd8
-      Job.batch/company-verify-0d8d437c
+      Job.batch/company-verify-d8884d83
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1692,7 +1692,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-0d8d437c
+  name: company-verify-d8884d83
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1795,9 +1795,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-b4ece3f1
+                  name: company-verify-37a0b849
               - configMap:
-                  name: company-verify-16951dbe
+                  name: company-verify-7ae80c8d
         - name: password
           secret:
             defaultMode: 288

@@ -721,10 +721,10 @@ metadata:
       ConfigMap/development-config-a4aa17c0
       ConfigMap/development-gateway-6973dac8
       ConfigMap/development-internal-auth-8e729965
-      ConfigMap/development-verify-b4ece3f1
-      ConfigMap/development-verify-16951dbe
+      ConfigMap/development-verify-37a0b849
+      ConfigMap/development-verify-7ae80c8d
       Job.batch/development-internal-auth-ccaaf48b
-      Job.batch/development-verify-310ea116
+      Job.batch/development-verify-22f457b4
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1504,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-310ea116
+  name: development-verify-22f457b4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1602,9 +1602,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-b4ece3f1
+                  name: development-verify-37a0b849
               - configMap:
-                  name: development-verify-16951dbe
+                  name: development-verify-7ae80c8d
         - name: password
           secret:
             defaultMode: 288

@@ -748,10 +748,10 @@ metadata:
       ConfigMap/observed-gateway-6973dac8
       ConfigMap/observed-internal-auth-8e729965
       ConfigMap/observed-proxy-62dee08c
-      ConfigMap/observed-verify-b4ece3f1
-      ConfigMap/observed-verify-16951dbe
+      ConfigMap/observed-verify-37a0b849
+      ConfigMap/observed-verify-7ae80c8d
       Job.batch/observed-internal-auth-be6204d0
-      Job.batch/observed-verify-b925f2f4
+      Job.batch/observed-verify-d2441845
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -5238,7 +5238,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-b925f2f4
+  name: observed-verify-d2441845
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5340,9 +5340,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-b4ece3f1
+                  name: observed-verify-37a0b849
               - configMap:
-                  name: observed-verify-16951dbe
+                  name: observed-verify-7ae80c8d
         - name: password
           secret:
             defaultMode: 288

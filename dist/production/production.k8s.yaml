@@ -702,10 +702,10 @@ metadata:
       ConfigMap/production-config-2634f80a
       ConfigMap/production-gateway-6973dac8
       ConfigMap/production-internal-auth-8e729965
-      ConfigMap/production-verify-b4ece3f1
-      ConfigMap/production-verify-16951dbe
+      ConfigMap/production-verify-37a0b849
+      ConfigMap/production-verify-7ae80c8d
       Job.batch/production-internal-auth-a1f29467
-      Job.batch/production-verify-2693e6a7
+      Job.batch/production-verify-d92c8b34
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-2693e6a7
+  name: production-verify-d92c8b34
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1582,9 +1582,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-b4ece3f1
+                  name: production-verify-37a0b849
               - configMap:
-                  name: production-verify-16951dbe
+                  name: production-verify-7ae80c8d
         - name: password
           secret:
             defaultMode: 288

@@ -846,11 +846,11 @@ metadata:
       ConfigMap/quickstart-config-a4aa17c0
       ConfigMap/quickstart-gateway-6973dac8
       ConfigMap/quickstart-internal-auth-8e729965
-      ConfigMap/quickstart-verify-b4ece3f1
-      ConfigMap/quickstart-verify-16951dbe
+      ConfigMap/quickstart-verify-37a0b849
+      ConfigMap/quickstart-verify-7ae80c8d
       Job.batch/quickstart-auth-c94dccdb
       Job.batch/quickstart-internal-auth-9174ea2a
-      Job.batch/quickstart-verify-5d9bddf3
+      Job.batch/quickstart-verify-046b040a
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1634,7 +1634,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-5d9bddf3
+  name: quickstart-verify-046b040a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1732,9 +1732,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-b4ece3f1
+                  name: quickstart-verify-37a0b849
               - configMap:
-                  name: quickstart-verify-16951dbe
+                  name: quickstart-verify-7ae80c8d
         - name: password
           secret:
             defaultMode: 288

@@ -723,10 +723,10 @@ metadata:
       ConfigMap/secure-config-9f14666c
       ConfigMap/secure-gateway-6973dac8
       ConfigMap/secure-internal-auth-8e729965
-      ConfigMap/secure-verify-b4ece3f1
-      ConfigMap/secure-verify-16951dbe
+      ConfigMap/secure-verify-37a0b849
+      ConfigMap/secure-verify-7ae80c8d
       Job.batch/secure-internal-auth-7fb44e9c
-      Job.batch/secure-verify-0018d348
+      Job.batch/secure-verify-beefb879
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1603,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-0018d348
+  name: secure-verify-beefb879
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1710,9 +1710,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-b4ece3f1
+                  name: secure-verify-37a0b849
               - configMap:
-                  name: secure-verify-16951dbe
+                  name: secure-verify-7ae80c8d
         - name: password
           secret:
             defaultMode: 288

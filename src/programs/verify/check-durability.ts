@@ -2,7 +2,7 @@
 
 import { REDIS_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
-import { clientsIn, isRelayed } from '../../redis/client-list.js';
+import { clientsIn, isRelayed, type ListedClient } from '../../redis/client-list.js';
 import { formatAddress } from '../../redis/endpoint.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
@@ -19,6 +19,9 @@ import { knownServers } from './survey.js';
  * not this many in a row.
  */
 const WRITES = 20;
+
+/** An age that no probe reaches, because its timeout is much shorter. */
+const PROBE_SECONDS = 10;
 
 /**
  * Checks that every Sentinel sends clients to the relay instead of a server's own port. The relay is the proxy that
@@ -83,7 +86,7 @@ export async function noBypass({ survey, settings }: CheckContext): Promise<stri
 /** Returns the IP addresses in the output of `CLIENT LIST` that bypass the relay, and do not belong to the topology. */
 function directClients(clientList: string): string[] {
   const clients = clientsIn(clientList)
-    .filter((client) => !isRelayed(client))
+    .filter((client) => !isRelayed(client) && !isProbe(client))
     .map(({ host, field }) => ({
       host,
       // Replication links have the flag M or S.
@@ -94,6 +97,14 @@ function directClients(clientList: string): string[] {
     }));
   const own = new Set(['127.0.0.1', ...clients.filter(({ isOwn }) => isOwn).map(({ host }) => host)]);
   return [...new Set(clients.map(({ host }) => host))].filter((host) => !own.has(host));
+}
+
+/**
+ * Whether a connection is new, and has at most logged in or sent PING. The agents open such connections for `status`
+ * and in a password rotation. The address does not identify them: a pod reaches its own Service from its node's address.
+ */
+function isProbe({ field }: ListedClient): boolean {
+  return Number(field('age')) < PROBE_SECONDS && ['NULL', 'auth', 'hello', 'ping'].includes(field('cmd'));
 }
 
 async function replicationInfo(connection: CommandTarget) {

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
 import { Redis } from 'ioredis';
 import { expect, it, onTestFinished } from 'vitest';
@@ -142,14 +143,39 @@ it('works with TLS and users, also after a new password and a restart of the gat
 
 it('fails its verification while a client bypasses the relay', { tags: 'long' }, async () => {
   const { rehearsal, master } = await healthyRehearsal(DURABLE);
-  const socket = connect({
-    host: rehearsal.endpoints.addressOf(master),
-    port: MEMBER_REDIS_PORT,
-    localAddress: '127.9.9.9',
-  });
-  onTestFinished(() => void socket.destroy());
-  await once(socket, 'connect');
-  expect(await rehearsal.verify()).toMatchObject({ code: 1, output: expect.stringContaining('127.9.9.9 connected') });
+  const { endpoints } = rehearsal;
+  const sendDirectly = async (localAddress: string, commands: string) => {
+    const socket = connect({ host: endpoints.addressOf(master), port: MEMBER_REDIS_PORT, localAddress });
+    onTestFinished(() => void socket.destroy());
+    socket.write(`AUTH ${endpoints.password}\r\n${commands}`);
+    await once(socket, 'data');
+  };
+  // A pool tests its idle connections with PING.
+  await sendDirectly('127.9.9.8', 'SET key value\r\nPING\r\n');
+  await sleep(11_000);
+  await sendDirectly('127.9.9.9', 'SET key value\r\n');
+  const verified = await rehearsal.verify();
+  expect(verified?.code).toBe(1);
+  const hosts = /found (.*?) connected directly/.exec(verified?.output ?? '')?.[1];
+  expect(hosts?.split(', ').sort()).toEqual(['127.9.9.8', '127.9.9.9']);
+});
+
+it('passes its verification while the agents probe the servers', async () => {
+  const { rehearsal, master } = await healthyRehearsal(DURABLE);
+  const { endpoints } = rehearsal;
+  const probes = ['', 'PING\r\n', 'AUTH agent wrong\r\n', `AUTH ${endpoints.password}\r\nPING\r\n`];
+  // A pod that connects to its own Service arrives from another address. Probes overlap, so some are always open.
+  const timer = setInterval(() => {
+    for (const [index, probe] of probes.entries()) {
+      const address = { host: endpoints.addressOf(master), port: MEMBER_REDIS_PORT };
+      const socket = connect({ ...address, localAddress: `127.9.9.${index + 1}` }).on('error', () => {});
+      socket.write(probe);
+      setTimeout(() => socket.destroy(), 1000);
+    }
+  }, 250);
+  onTestFinished(() => clearInterval(timer));
+  const verified = await rehearsal.verify();
+  expect(verified?.code, verified?.output).toBe(0);
 });
 
 it('reports every executed write as done in a switchover drill', { tags: 'long', timeout: 120_000 }, async () => {
