@@ -100,8 +100,8 @@ function directClients(clientList: string): string[] {
 }
 
 /**
- * Whether a connection is new, and has at most logged in or sent PING. The agents open such connections for `status`
- * and in a password rotation. The address does not identify them: a pod reaches its own Service from its node's address.
+ * Whether a connection is new, and its last command, if any, was a login or PING. The agents open such connections for
+ * `status` and to test passwords. Their address proves nothing: a pod reaches its own Service from its node's address.
  */
 function isProbe({ field }: ListedClient): boolean {
   return Number(field('age')) < PROBE_SECONDS && ['NULL', 'auth', 'hello', 'ping'].includes(field('cmd'));
