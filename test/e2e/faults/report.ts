@@ -96,7 +96,7 @@ export function total(outcomes: readonly Outcome[]): string {
   const tested = commits.length === 0 ? '' : ` of commit ${commits.join(' and ')}`;
   return (
     `${outcomes.length} trials${tested}: ${sum((o) => o.acknowledged)} writes acknowledged, ${sum((o) => o.confirmed)} of them ` +
-    `confirmed by a replica; ${sum((o) => o.lost)} lost, ${sum((o) => o.lostConfirmed)} of them confirmed. ` +
+    `confirmed by WAIT; ${sum((o) => o.lost)} lost, ${sum((o) => o.lostConfirmed)} of them confirmed. ` +
     `Trials that violated a guarantee: ${broken}.`
   );
 }

@@ -32,8 +32,8 @@ export async function tryFault(stage: Stage, fault: CatalogueFault, order?: Outc
   const slug = fault.name.replaceAll(' ', '-');
   const run = Date.now().toString(36);
   deployment.client = stage.clients.on(nodeOf(target.bystander));
-  // With two servers, there may be no replica to confirm a write, and WAIT would only measure its own timeout.
-  const wait = stage.shape.servers === 2 ? 0 : undefined;
+  // Clients of `durable` send no WAIT. With two servers, there may be no replica, and WAIT would measure its timeout.
+  const wait = facts.profile === 'durable' || stage.shape.servers === 2 ? 0 : undefined;
   const load = await Load.start(deployment.client, slug, { writers, readers: READERS, run, pause, wait });
   const pinned = fault.pinned === false ? undefined : await startPinned(stage, target, slug, run);
   await sleep(LEAD);

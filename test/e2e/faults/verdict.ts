@@ -31,7 +31,7 @@ export function brokenGuarantees(found: FaultEvaluation, promises: Guarantees, m
   const staleReads = [...found.staleReads, ...(promises.staleReads === 'never' ? found.pinnedStaleReads : [])];
   const { slack = 1 } = measure;
   if (found.acknowledged === 0) broken.push('no write was acknowledged: the run proves nothing');
-  if (promises.lostConfirmed === 'none' && found.confirmed === 0) {
+  if (promises.lost !== 'none' && promises.lostConfirmed === 'none' && found.confirmed === 0) {
     broken.push('no write was confirmed by a replica: the run proves nothing about those');
   }
   if (promises.lostConfirmed === 'none' && lostConfirmed.length > 0) {

@@ -77,7 +77,7 @@ describe('the verdict on a run', () => {
       'healthy again after 60001 ms',
     ],
     ['a run without acknowledged writes', { acknowledged: 0 }, {}, 'the run proves nothing'],
-    ['a run without confirmed writes', { confirmed: 0 }, {}, 'proves nothing about those'],
+    ['a run without confirmed writes', { confirmed: 0 }, { lost: 'any' }, 'proves nothing about those'],
   ])('reports %s', (_, found, promised, sentence) => {
     const broken = brokenGuarantees({ ...kept, ...found }, { ...promises, ...promised }, measure);
     expect(broken).toEqual([expect.stringContaining(sentence)]);
@@ -110,7 +110,12 @@ describe('the fault catalogue', () => {
     expect(new Set(names).size).toBe(names.length);
   });
 
-  it.each(['durable', 'async', 'cache'] as const)(
+  it('guarantees in the durable profile that no acknowledged write is lost', () => {
+    const facts = factsOf(topologyOf('durable', 'redis'), 'durable');
+    expect(new Set(CATALOGUE.flatMap((fault) => fault.promises(facts)?.lost ?? []))).toEqual(new Set(['none']));
+  });
+
+  it.each(['async', 'cache'] as const)(
     'guarantees in the %s profile that confirmed writes survive',
     (profile) => {
       const facts = factsOf(topologyOf(profile, 'valkey'), profile);
@@ -205,7 +210,7 @@ describe('the report', () => {
     expect(cells).toEqual(expect.arrayContaining(['2', '2010', '2510', '333', 'in 1 of 2']));
     expect(text).toContain('**durable, redis 8.2.2**');
     expect(text).toContain(
-      '3 trials of commit 0123abcd: 1,950 writes acknowledged, 1,950 of them confirmed by a replica; 1 lost',
+      '3 trials of commit 0123abcd: 1,950 writes acknowledged, 1,950 of them confirmed by WAIT; 1 lost',
     );
   });
 
