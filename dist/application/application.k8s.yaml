@@ -700,7 +700,7 @@ metadata:
       ConfigMap/application-agent-74ca8d94
       ConfigMap/application-agent-e5d07751
       ConfigMap/application-config-2634f80a
-      ConfigMap/application-gateway-6973dac8
+      ConfigMap/application-gateway-c6090d9e
       ConfigMap/application-internal-auth-8e729965
       Job.batch/application-internal-auth-58d575cb
     cdk8s-redis-sentinel/library-version: 0.1.0
@@ -1175,7 +1175,7 @@ spec:
               - configMap:
                   name: application-agent-e5d07751
               - configMap:
-                  name: application-gateway-6973dac8
+                  name: application-gateway-c6090d9e
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -870,13 +870,13 @@ metadata:
       ConfigMap/company-agent-e5d07751
       ConfigMap/company-auth-8e729965
       ConfigMap/company-config-2634f80a
-      ConfigMap/company-gateway-6973dac8
+      ConfigMap/company-gateway-c6090d9e
       ConfigMap/company-internal-auth-8e729965
       ConfigMap/company-verify-37a0b849
       ConfigMap/company-verify-7ae80c8d
       Job.batch/company-auth-1d4f010f
       Job.batch/company-internal-auth-59f08cd8
-      Job.batch/company-verify-d8884d83
+      Job.batch/company-verify-86e3c3da
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1379,7 +1379,7 @@ spec:
               - configMap:
                   name: company-agent-e5d07751
               - configMap:
-                  name: company-gateway-6973dac8
+                  name: company-gateway-c6090d9e
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1692,7 +1692,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-d8884d83
+  name: company-verify-86e3c3da
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1705,7 +1705,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-b951f41b
+        cdk8s-redis-sentinel/verifies: company-e850b69e
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

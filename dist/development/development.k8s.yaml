@@ -719,12 +719,12 @@ metadata:
       ConfigMap/development-agent-74ca8d94
       ConfigMap/development-agent-e5d07751
       ConfigMap/development-config-a4aa17c0
-      ConfigMap/development-gateway-6973dac8
+      ConfigMap/development-gateway-c6090d9e
       ConfigMap/development-internal-auth-8e729965
       ConfigMap/development-verify-37a0b849
       ConfigMap/development-verify-7ae80c8d
       Job.batch/development-internal-auth-ccaaf48b
-      Job.batch/development-verify-22f457b4
+      Job.batch/development-verify-d4b76817
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1199,7 +1199,7 @@ spec:
               - configMap:
                   name: development-agent-e5d07751
               - configMap:
-                  name: development-gateway-6973dac8
+                  name: development-gateway-c6090d9e
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1504,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-22f457b4
+  name: development-verify-d4b76817
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1517,7 +1517,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-c6f7c790
+        cdk8s-redis-sentinel/verifies: development-c74b8bad
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

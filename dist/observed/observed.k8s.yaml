@@ -745,13 +745,13 @@ metadata:
       ConfigMap/observed-agent-74ca8d94
       ConfigMap/observed-agent-e5d07751
       ConfigMap/observed-config-615e17e8
-      ConfigMap/observed-gateway-6973dac8
+      ConfigMap/observed-gateway-c6090d9e
       ConfigMap/observed-internal-auth-8e729965
       ConfigMap/observed-proxy-62dee08c
       ConfigMap/observed-verify-37a0b849
       ConfigMap/observed-verify-7ae80c8d
       Job.batch/observed-internal-auth-be6204d0
-      Job.batch/observed-verify-d2441845
+      Job.batch/observed-verify-7eb49c1b
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1276,7 +1276,7 @@ spec:
               - configMap:
                   name: observed-agent-e5d07751
               - configMap:
-                  name: observed-gateway-6973dac8
+                  name: observed-gateway-c6090d9e
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -5238,7 +5238,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-d2441845
+  name: observed-verify-7eb49c1b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5251,7 +5251,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-c9669caf observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-6cf55a06 observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -700,12 +700,12 @@ metadata:
       ConfigMap/production-agent-74ca8d94
       ConfigMap/production-agent-e5d07751
       ConfigMap/production-config-2634f80a
-      ConfigMap/production-gateway-6973dac8
+      ConfigMap/production-gateway-c6090d9e
       ConfigMap/production-internal-auth-8e729965
       ConfigMap/production-verify-37a0b849
       ConfigMap/production-verify-7ae80c8d
       Job.batch/production-internal-auth-a1f29467
-      Job.batch/production-verify-d92c8b34
+      Job.batch/production-verify-0452180b
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1179,7 +1179,7 @@ spec:
               - configMap:
                   name: production-agent-e5d07751
               - configMap:
-                  name: production-gateway-6973dac8
+                  name: production-gateway-c6090d9e
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-d92c8b34
+  name: production-verify-0452180b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1497,7 +1497,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-05a595a0
+        cdk8s-redis-sentinel/verifies: production-30c5cf3d
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -2377,7 +2377,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-gateway-6973dac8
+  name: production-gateway-c6090d9e
 data:
   gateway.cjs: |
     "use strict";var z=require("node:path");var ht=26381;var ft=6380,X=6381;var mt=8385;var yt="relay.json",gt="term",J="relay.term",vt="redis.sock",bt="/drain",Rt="/clients",St="/heartbeat";var Et=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"];var At=require("node:path"),Tt="appendonlydir",_t="appendonly.aof.manifest",_s=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function wt(i){if(!i.endsWith(
@@ -2395,26 +2395,26 @@ data:
     {kind:"silent",afterMs:e,message:t}}function Lt(i,e,t){let n=new Map;i.on("connection",s=>{if(n.set(s,s.remoteAddress),s.once("close",()=>n.delete(s)),n.size<=e)return;let r=new Map;for(let[a,c]of n)
     t(a)||r.set(c,[...r.get(c)??[],a]);let[o=s]=[...r.values()].sort((a,c)=>c.length-a.length)[0]??[];n.delete(o),o.destroy()})}var It=require("node:tls"),Cs=22,Ns=4e3;function Bt(i,e,t){let n=setTimeout(()=>i.destroy(),Ns).unref();i.on("error",()=>{}),i.once("data",s=>{clearTimeout(n),i.
     pause().unshift(s);let r=s[0]===Cs,o=r?new It.TLSSocket(i,{isServer:!0,secureContext:e}):i.resume();t(o,r)})}var Ls=128,Q=5e3,Is=15e3,Bs=8192,Ps=/^(::ffff:)?127\.|^::1$/;async function Ft(i){let e={maxHeaderSize:Bs,connectionsCheckingInterval:2*Q},t=(0,De.createServer)(
-    e,async(n,s)=>{let[r="/",o]=(n.url??"/").split("?",2),a=await Ds(i,{path:r,query:new URLSearchParams(o),request:n,response:s});a&&Ws(s,a)});return i.certificate&&
+    e,async(n,s)=>{let[r="/",o]=(n.url??"/").split("?",2),a=await Ds(i,{path:r,query:new URLSearchParams(o),request:n,response:s});a&&Hs(s,a)});return i.certificate&&
     Fs(t,i.certificate),Lt(t,Ls,n=>n.timeout===0),t.headersTimeout=Q,t.requestTimeout=Q,t.timeout=Q,await(0,Pt.once)(t.listen({port:i.port,host:i.host}),"listening"),
     t.on("error",()=>{}),t}function Fs(i,e){let[t]=i.listeners("connection"),n=s=>t?.call(i,s);i.removeAllListeners("connection").on("connection",s=>{let r=e();r?Bt(
     s,r,n):n(s)})}function Ds({get:i,signedPost:e={},post:t},n){let{method:s,socket:r}=n.request;if(s==="POST"&&Object.hasOwn(e,n.path))return r.setTimeout(Is),e[n.
     path]?.(n);if(s==="POST"&&t)return[r.remoteAddress,r.localAddress].every((c="")=>Ps.test(c))?(r.setTimeout(0),t(n)):{status:403,body:"POST is only accepted from\
      this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};let o=Object.hasOwn(i,n.path)?i[n.path]:void 0;return o?o(n):{status:404,body:`not found; \
-    try ${Object.keys(i).join(", ")}`}}function Ws(i,{status:e,body:t,contentType:n}){i.writeHead(e,{"Content-Type":n??"text/plain; charset=utf-8",Connection:"close"}),
+    try ${Object.keys(i).join(", ")}`}}function Hs(i,{status:e,body:t,contentType:n}){i.writeHead(e,{"Content-Type":n??"text/plain; charset=utf-8",Connection:"close"}),
     i.end(t.endsWith(`
     `)?t:`${t}
-    `)}function Dt(i){return{status:i===void 0?200:503,body:i??"ok"}}function Wt(i){return{status:200,body:i,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
-    function Ht(i){return{status:200,body:JSON.stringify(i),contentType:"application/json"}}function Z(i,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:i,...t})}
+    `)}function Dt(i){return{status:i===void 0?200:503,body:i??"ok"}}function Ht(i){return{status:200,body:i,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
+    function Wt(i){return{status:200,body:JSON.stringify(i),contentType:"application/json"}}function Z(i,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:i,...t})}
     `)}}function S(i,e,t){return{name:i,type:"gauge",help:e,samples:typeof t=="number"?[[{},t]]:t??[]}}function T(i,e,t){return{...S(i,e,t),type:"counter"}}var ee=class{buckets;count=0;sum=0;constructor(e){
     this.buckets=e.map(t=>({bound:t,count:0}))}observe(e){this.count++,this.sum+=e;for(let t of this.buckets)e<=t.bound&&t.count++}family(e,t){let n=[...this.buckets.
     map(({bound:s,count:r})=>[{le:String(s)},r,"_bucket"]),[{le:"+Inf"},this.count,"_bucket"],[{},this.sum,"_sum"],[{},this.count,"_count"]];return{name:e,type:"his\
     togram",help:t,samples:n}}};function $t(i,e){return`${e.filter(({samples:n})=>n.length>0).flatMap(({name:n,type:s,help:r,samples:o})=>[`# HELP ${i}${n} ${r}`,`#\
-     TYPE ${i}${n} ${s}`,...o.map(([a,c,d=""])=>`${i}${n}${d}${Hs(a)} ${c}`)]).join(`
+     TYPE ${i}${n} ${s}`,...o.map(([a,c,d=""])=>`${i}${n}${d}${Ws(a)} ${c}`)]).join(`
     `)}
-    `}function Hs(i){let e=Object.entries(i).map(([t,n])=>`${t}="${$s(n)}"`);return e.length===0?"":`{${e.join(",")}}`}function $s(i){return i.replace(/\\/g,"\\\\").replace(
-    /"/g,'\\"').replace(/\n/g,"\\n")}var He=require("node:fs"),$e=require("node:path");var Us="/etc/redis-sentinel/internal-auth",wo=`${Us}/password`,Vs="/etc/redis-sentinel/auth",xo=`${Vs}/password`,Ys="/etc/redis-sentinel/sentinel-auth",ko=`${Ys}\
-    /password`;var We="/etc/redis-sentinel/program",Oo=`${We}/backup.cjs`,Mo=`${We}/mover.cjs`,Co=`${We}/bridge.cjs`;var Ut="certificate",Ks="/run/redis-sentinel-exporter",No=`${Ks}/passwords.json`,Vt="sentinel.sock";var te={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function qs(i){let e;return()=>{let t=(0,He.readFileSync)((0,$e.join)(i,Ut),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,He.readFileSync)((0,$e.join)(i,t,
+    `}function Ws(i){let e=Object.entries(i).map(([t,n])=>`${t}="${$s(n)}"`);return e.length===0?"":`{${e.join(",")}}`}function $s(i){return i.replace(/\\/g,"\\\\").replace(
+    /"/g,'\\"').replace(/\n/g,"\\n")}var We=require("node:fs"),$e=require("node:path");var Us="/etc/redis-sentinel/internal-auth",wo=`${Us}/password`,Vs="/etc/redis-sentinel/auth",xo=`${Vs}/password`,Ys="/etc/redis-sentinel/sentinel-auth",ko=`${Ys}\
+    /password`;var He="/etc/redis-sentinel/program",Oo=`${He}/backup.cjs`,Mo=`${He}/mover.cjs`,Co=`${He}/bridge.cjs`;var Ut="certificate",Ks="/run/redis-sentinel-exporter",No=`${Ks}/passwords.json`,Vt="sentinel.sock";var te={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function qs(i){let e;return()=>{let t=(0,We.readFileSync)((0,$e.join)(i,Ut),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,We.readFileSync)((0,$e.join)(i,t,
     s),"utf8");return e={folder:t,files:{cert:n(te.cert),key:n(te.key),ca:n(te.ca)}},e.files}}function ne(i,e){return{certificate:qs(e),requiresClientCertificate:i.
     clients==="required",acceptsPlainText:i.transition!==void 0}}var ln=require("node:path");var Yt=require("node:fs"),Kt=require("node:net"),qt=require("node:path");function Ue(i){return i.replace(/\.$/,"")}function jt(i){try{let[e=[],t=[]]=(0,Yt.readFileSync)(
     js(i),"utf8").split(`
@@ -2608,24 +2608,24 @@ data:
     admit(r,e);let s=[this.batches[0],this.openBatch,this.nextMarker?.batch,this.confirmation?.batch];this.batches=this.batches.filter(r=>r.replies.length>0||s.includes(
     r))}finishDrain(){this.suspension&&this.suspend(On);for(let e of this.drains.splice(0))e()}suspend(e){let t=e>0?{}:void 0;this.suspension=t;for(let n of this.sessions)
     n.suspend(e>0);t&&this.host.after(e,()=>this.suspension===t&&this.suspend(0))}};function Fi({replicas:i},{peers:e}){return i.filter(({host:t,state:n})=>n==="onl\
-    ine"&&e.includes(t)).length}function Nn(i,e){return i.role===e.role&&i.replicationId===e.replicationId}var Ln="redis-sentinel:",Ia=`${Ln}agent:mark`,In=`${Ln}agent:confirm`;var W=["SPUBLISH",In,""],ye=["CLIENT","SETNAME","relay-confirm"],Di=2,Wi=40,me=class{constructor(e,t){this.endpoint=e;this.usesNagle=t}endpoint;usesNagle;connection;isBusy=!1;request(e){
-    this.usesNagle||this.send(e,W,["WAIT","1",String(50)])}during(e,t){if(!this.usesNagle)return;let n=performance.now()+Wi,s=setInterval(()=>performance.now()<n?this.
-    send(e,W):r(),Di),r=()=>clearInterval(s);t.then(r)}close(){this.connection?.close()}send(e,...t){this.isBusy||((!this.connection||this.connection.state==="close\
-    d")&&(this.connection=v.open(this.endpoint(e),{setup:[ye]})),this.isBusy=!0,Promise.all(t.map(n=>this.connection?.send(n))).then(()=>{this.isBusy=!1}))}};var Hi=2**20,$i=[["HELLO","3","SETNAME","relay-keys"],["CLIENT","NO-EVICT","ON"],["CLIENT","TRACKING","ON","BCAST"]],Ui=["LATENCY","HISTOGRAM","swapdb","client|\
-    tracking"],ge=class{constructor(e,t){this.changed=t;let n=v.open(e,{encoding:"latin1",limits:{...Ve,replyBytes:Hi},onPush:([,s=null])=>t(E(s)?s:void 0)});this.connection=
+    ine"&&e.includes(t)).length}function Nn(i,e){return i.role===e.role&&i.replicationId===e.replicationId}var Ln="redis-sentinel:",Ia=`${Ln}agent:mark`,In=`${Ln}agent:confirm`;var H=["SPUBLISH",In,""],ye=["CLIENT","SETNAME","relay-confirm"],Di=2,Hi=40,me=class{constructor(e,t){this.endpoint=e;this.usesNagle=t}endpoint;usesNagle;connection;isBusy=!1;request(e){
+    this.usesNagle||this.send(e,H,["WAIT","1",String(50)])}during(e,t){if(!this.usesNagle)return;let n=performance.now()+Hi,s=setInterval(()=>performance.now()<n?this.
+    send(e,H):r(),Di),r=()=>clearInterval(s);t.then(r)}close(){this.connection?.close()}send(e,...t){this.isBusy||((!this.connection||this.connection.state==="close\
+    d")&&(this.connection=v.open(this.endpoint(e),{setup:[ye]})),this.isBusy=!0,Promise.all(t.map(n=>this.connection?.send(n))).then(()=>{this.isBusy=!1}))}};var Wi=2**20,$i=[["HELLO","3","SETNAME","relay-keys"],["CLIENT","NO-EVICT","ON"],["CLIENT","TRACKING","ON","BCAST"]],Ui=["LATENCY","HISTOGRAM","swapdb","client|\
+    tracking"],ge=class{constructor(e,t){this.changed=t;let n=v.open(e,{encoding:"latin1",limits:{...Ve,replyBytes:Wi},onPush:([,s=null])=>t(E(s)?s:void 0)});this.connection=
     n,Promise.all($i.map(s=>n.send(s))).then(s=>{s.some(({kind:r})=>r!=="reply")&&n.close(),this.syncWaiting()})}changed;connection;statistics;isSyncing=!0;waiting=[];sync(e){
     this.waiting.push(e),this.isSyncing||this.syncWaiting()}close(){this.connection.close()}syncWaiting(){let e=this.waiting.splice(0);this.isSyncing=e.length>0,this.
     isSyncing&&this.connection.send(Ui).then(t=>{let n=t.kind==="reply"?String(t.reply):"";n!==this.statistics&&this.changed(),this.statistics=n,this.syncWaiting();
-    for(let s of e)s(n.includes("client|tracking"))})}};var Fn=require("node:events"),Dn=require("node:net");var H=require("node:events"),N=require("node:net"),Xe=require("node:tls");function Je(i){return i instanceof Xe.TLSSocket?-1:Reflect.get(i,"_handle").fd}function Bn(i){
+    for(let s of e)s(n.includes("client|tracking"))})}};var Fn=require("node:events"),Dn=require("node:net");var W=require("node:events"),N=require("node:net"),Xe=require("node:tls");function Je(i){return i instanceof Xe.TLSSocket?-1:Reflect.get(i,"_handle").fd}function Bn(i){
     return i instanceof Xe.TLSSocket?Reflect.get(i,"_parent"):i}function Qe(i,e){let t={handle:Reflect.get(i,"_handle"),onread:e,allowHalfOpen:!0};return Reflect.set(
-    i,"_handle",null),new N.Socket(t).once("close",()=>i.destroy())}async function Pn(i){let e=(0,N.createServer)({pauseOnConnect:!0}).listen(0,i);await(0,H.once)(e,
-    "listening");let t=(0,N.connect)(e.address().port,i).end("?"),[[n]]=await Promise.all([(0,H.once)(e,"connection"),(0,H.once)(t,"finish")]);try{await Vi(n)}catch(s){
+    i,"_handle",null),new N.Socket(t).once("close",()=>i.destroy())}async function Pn(i){let e=(0,N.createServer)({pauseOnConnect:!0}).listen(0,i);await(0,W.once)(e,
+    "listening");let t=(0,N.connect)(e.address().port,i).end("?"),[[n]]=await Promise.all([(0,W.once)(e,"connection"),(0,W.once)(t,"finish")]);try{await Vi(n)}catch(s){
     throw new Error(`The relay cannot run on Node.js ${process.version}: ${s.message}. Use the default Node.js image.`)}finally{t.destroy(),e.close()}}async function Vi(i){
     let e=Buffer.alloc(1),t=Qe(i,{buffer:e,callback:()=>!0});if(t.pending)throw new Error("a connection cannot be moved to another socket");if(!(Je(t)>=0))throw new Error(
-    "a connection has no file descriptor");if(await(0,H.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var Yi=6e4,Wn=1e4,Ki=500,qi=22;async function Hn(i,{host:e,maxConnections:t,tls:n},s){let r=n&&new M(n,Wn,d=>s(()=>d)),o=d=>{try{r?.accept(d)}catch{d.destroy()}},
+    "a connection has no file descriptor");if(await(0,W.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var Yi=6e4,Hn=1e4,Ki=500,qi=22;async function Wn(i,{host:e,maxConnections:t,tls:n},s){let r=n&&new M(n,Hn,d=>s(()=>d)),o=d=>{try{r?.accept(d)}catch{d.destroy()}},
     c=(0,Dn.createServer)({...{pauseOnConnect:!0,allowHalfOpen:!0,noDelay:!0},keepAlive:!0,keepAliveInitialDelay:Yi},d=>{d.on("error",()=>{}),n?n.acceptsPlainText?ji(
     d,l=>l===qi?o(d):s(()=>d)):o(d):s(l=>Qe(d,l))});return c.maxConnections=t+Ki,await(0,Fn.once)(c.listen({host:e,port:i,backlog:c.maxConnections}),"listening"),c.
-    on("error",()=>{})}function ji(i,e){let t=setTimeout(()=>i.destroy(),Wn).unref();i.once("readable",()=>{clearTimeout(t);let n=i.read();if(n===null)return void i.
+    on("error",()=>{})}function ji(i,e){let t=setTimeout(()=>i.destroy(),Hn).unref();i.once("readable",()=>{clearTimeout(t);let n=i.read();if(n===null)return void i.
     destroy();i.unshift(n),e(n[0])})}var b=require("node:fs"),ve=require("node:path"),$n=require("node:util");var Gi=250,zi=1e4,Xi=500,Ji=(0,$n.promisify)(b.fdatasync),be=class{constructor(e,t){this.folder=e;this.changed=t}folder;changed;requests=[];isRunning=!1;flushed=new Map;hasFlushed=!1;hasFailed=!1;isStalled=!1;pausedUntil=-1/0;get replacesServerFsync(){
     return this.hasFlushed&&!this.hasFailed&&!this.isStalled&&performance.now()>=this.pausedUntil}pause(e){let t=this.replacesServerFsync;this.pausedUntil=Math.max(
     this.pausedUntil,performance.now()+e),t&&this.changed()}flush(e,t){this.requests.push({size:e,done:t}),this.isRunning||this.run()}reset(){this.flushed=new Map,this.
@@ -2643,26 +2643,26 @@ data:
     ed_connections_total","Client connections that the relay closed, by reason.",Et.map(e=>[{reason:e},this.closedCounts.get(e)??0]))]}};var Yn=require("node:fs"),Kn=require("node:path");var Zi=1e3,Un={WAIT:["WAIT"],WAITAOF:["WAITAOF","0"]},U=["INFO","replication"],er=[...U,"persistence","cpu"],tr=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
     Vn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,nr=/^aof_current_size:(\d+).*?^aof_base_size:(\d+).*?^aof_buffer_length:(\d+)/ms,sr=new RegExp(["rd\
     b_changes_since_last_save:(\\d+)","rdb_last_save_time:(\\d+)","aof_enabled:1","aof_rewrite_in_progress:0","aof_rewrite_scheduled:0","aof_rewrites:(\\d+)","aof_c\
-    urrent_size:(\\d+)","aof_buffer_length:(\\d+)","used_cpu_sys_children:(\\S+)","used_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),Se=class{constructor(e,t,n){
-    this.access=t;this.acks=n;this.connection=v.open(L(e,t),{setup:[["CLIENT","NO-EVICT","ON"],ye]});let s=setInterval(()=>{this.connection.send(ye)},Zi).unref();this.
-    connection.closed.then(()=>clearInterval(s))}access;acks;connection;hasWaitAof=!0;hasTools=!0;get isClosed(){return this.connection.state==="closed"}close(){this.
-    connection.close()}info(e,t){this.connection.send(t?er:U).then(n=>e($(n,this.access)))}publish(e){this.connection.send(W).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){
-    let{connection:r}=this,o=[String(t),String(50)],a=r.send([...Un[e],...o]);e==="WAIT"&&s&&this.hasWaitAof&&!this.hasTools&&r.send([...Un.WAITAOF,...o]);let c=Promise.
-    all([a,this.hasWaitAof?r.send(["WAITAOF","0","0","0"]):void 0,r.send(U)]);this.acks.during(this.access,c),c.then(([d,l,p])=>n(d.kind==="reply"?this.resultOf(l,p):
-    d))}resultOf(e,t){if(e?.kind==="error"&&e.message.startsWith("ERR unknown command")&&(this.hasWaitAof=!1),!e||!this.hasWaitAof)return $(t,this.access);if(e.kind!==
-    "reply")return e;let[n,s]=E(e.reply)?e.reply:[],r=$(t,this.access);return"kind"in r?r:(this.hasTools=r.replicas.some(({port:o})=>o===0),{...r,fsynced:{locally:n===
-    1,replicas:Number(s)}})}};async function qn(i,e){let t;try{let n=e(),{timeoutMs:s}=n;t=v.open(Ze(i,n));let r=$(await t.send(U,s),n);if("kind"in r)return r.kind===
-    "silent"?"silent":"down";if(r.role!=="master")return r;let[o,a]=await Promise.all([["ECHO",""],U].map(d=>t?.send(d,s))),c=o?.kind==="reply"&&a?$(a,n):void 0;return c&&
-    !("kind"in c)?c:"unconfirmed"}catch{return"down"}finally{t?.close()}}async function jn(i,e,t,n){let s;n.addEventListener("abort",()=>s?.close());try{let r=e();if(s=
-    v.open(L(i,r)),(await s.send(W)).kind!=="reply")return 0;let o=await s.send(t),a=o.kind==="reply"?Number([o.reply].flat().at(-1)):0;return a>=r.peers.length?1/0:
-    a}catch{return 0}finally{s?.close()}}function L(i,e){let{user:t,password:n,timeoutMs:s}=e??{};return{host:i,port:0,path:i,user:t,password:n,connectTimeoutMs:s}}
-    function Ze(i,{user:e,password:t,tlsDir:n,timeoutMs:s}){let r={...i,user:e,password:t,connectTimeoutMs:s};if(n===void 0)return r;let o=a=>(0,Yn.readFileSync)((0,Kn.join)(
-    n,a));return{...r,tls:{cert:o("tls.crt"),key:o("tls.key"),ca:o("ca.crt")}}}function $(i,{aliases:e}){if(i.kind!=="reply")return i;let t=String(i.reply),[,n,s="",
-    r,o="",a,c]=tr.exec(t)??[];return r?{role:n==="slave"?"replica":"master",replicationId:r,offset:Number(a),previous:{replicationId:o,offset:Number(c)-1},fileVersion:or(
-    t),fileSize:rr(t),linkUp:s.includes("master_link_status:up"),replicas:ir(s,e)}:{kind:"error",message:"INFO has no replication section"}}function ir(i,e){let t=[];
-    for(let n=Vn.exec(i);n;n=Vn.exec(i)){let[,s="",r,o="",a]=n;t.push({host:e?.[s]??s,port:Number(r),state:o,offset:Number(a)})}return t}function rr(i){let[,e,t,n]=nr.
-    exec(i)??[];return e===void 0?void 0:{bytes:Number(e)+Number(n),includesBase:t!=="0"}}function or(i){let e=sr.exec(i);if(!e)return;let[,t,n,s,r,o,a,c]=e;return`${Number(
-    r)+Number(o)} ${s} ${t} ${n} ${a} ${c}`}var fs=require("node:net");var V=Number.MAX_SAFE_INTEGER,Ee=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];released=0;get isEmpty(){return this.entries.
+    urrent_size:(\\d+)","aof_buffer_length:(\\d+)","used_cpu_sys_children:(\\S+)","used_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),Se=class{constructor(e,t,n,s){
+    this.access=t;this.acks=n;this.isRehearsal=s;this.connection=v.open(L(e,t),{setup:[["CLIENT","NO-EVICT","ON"],ye]});let r=setInterval(()=>{this.connection.send(
+    ye)},Zi).unref();this.connection.closed.then(()=>clearInterval(r))}access;acks;isRehearsal;connection;hasWaitAof=!0;hasTools=!0;get isClosed(){return this.connection.
+    state==="closed"}close(){this.connection.close()}info(e,t){this.connection.send(t?er:U).then(n=>e($(n,this.access)))}publish(e){this.connection.send(H).then(t=>e(
+    t.kind==="reply"?void 0:t))}wait(e,t,n,s){let{connection:r}=this,o=[String(t),String(50)],a=r.send([...Un[e],...o]);e==="WAIT"&&s&&this.hasWaitAof&&!this.hasTools&&
+    r.send([...Un.WAITAOF,...o]);let c=Promise.all([a,this.hasWaitAof?r.send(["WAITAOF","0","0","0"]):void 0,r.send(U)]);this.acks.during(this.access,c),c.then(([d,
+    l,p])=>n(d.kind==="reply"?this.resultOf(l,p):d))}resultOf(e,t){if(e?.kind==="error"&&e.message.startsWith("ERR unknown command")&&this.isRehearsal&&(this.hasWaitAof=
+    !1),!e||!this.hasWaitAof)return $(t,this.access);if(e.kind!=="reply")return e;let[s,r]=E(e.reply)?e.reply:[],o=$(t,this.access);return"kind"in o?o:(this.hasTools=
+    o.replicas.some(({port:a})=>a===0),{...o,fsynced:{locally:s===1,replicas:Number(r)}})}};async function qn(i,e){let t;try{let n=e(),{timeoutMs:s}=n;t=v.open(Ze(i,
+    n));let r=$(await t.send(U,s),n);if("kind"in r)return r.kind==="silent"?"silent":"down";if(r.role!=="master")return r;let[o,a]=await Promise.all([["ECHO",""],U].
+    map(d=>t?.send(d,s))),c=o?.kind==="reply"&&a?$(a,n):void 0;return c&&!("kind"in c)?c:"unconfirmed"}catch{return"down"}finally{t?.close()}}async function jn(i,e,t,n){
+    let s;n.addEventListener("abort",()=>s?.close());try{let r=e();if(s=v.open(L(i,r)),(await s.send(H)).kind!=="reply")return 0;let o=await s.send(t),a=o.kind==="r\
+    eply"?Number([o.reply].flat().at(-1)):0;return a>=r.peers.length?1/0:a}catch{return 0}finally{s?.close()}}function L(i,e){let{user:t,password:n,timeoutMs:s}=e??
+    {};return{host:i,port:0,path:i,user:t,password:n,connectTimeoutMs:s}}function Ze(i,{user:e,password:t,tlsDir:n,timeoutMs:s}){let r={...i,user:e,password:t,connectTimeoutMs:s};
+    if(n===void 0)return r;let o=a=>(0,Yn.readFileSync)((0,Kn.join)(n,a));return{...r,tls:{cert:o("tls.crt"),key:o("tls.key"),ca:o("ca.crt")}}}function $(i,{aliases:e}){
+    if(i.kind!=="reply")return i;let t=String(i.reply),[,n,s="",r,o="",a,c]=tr.exec(t)??[];return r?{role:n==="slave"?"replica":"master",replicationId:r,offset:Number(
+    a),previous:{replicationId:o,offset:Number(c)-1},fileVersion:or(t),fileSize:rr(t),linkUp:s.includes("master_link_status:up"),replicas:ir(s,e)}:{kind:"error",message:"\
+    INFO has no replication section"}}function ir(i,e){let t=[];for(let n=Vn.exec(i);n;n=Vn.exec(i)){let[,s="",r,o="",a]=n;t.push({host:e?.[s]??s,port:Number(r),state:o,
+    offset:Number(a)})}return t}function rr(i){let[,e,t,n]=nr.exec(i)??[];return e===void 0?void 0:{bytes:Number(e)+Number(n),includesBase:t!=="0"}}function or(i){let e=sr.
+    exec(i);if(!e)return;let[,t,n,s,r,o,a,c]=e;return`${Number(r)+Number(o)} ${s} ${t} ${n} ${a} ${c}`}var fs=require("node:net");var V=Number.MAX_SAFE_INTEGER,Ee=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];released=0;get isEmpty(){return this.entries.
     length===0}add(e){let{bytes:t,ticket:n}=e,{entries:s}=this;if(n===0&&this.isEmpty){this.client.write(t);return}if(n!==0&&n!==V)for(let r=s.length-1;s[r]?.ticket===
     V;r--)s[r].ticket=n;s.push(e),this.bytes+=t.length,this.budget.used+=t.length}release(e){let{entries:t}=this;this.released=Math.max(this.released,e);let n=0;for(;n<
     t.length&&t[n].ticket<=this.released;)n++;if(n===0)return;let s=n===1?t.shift().bytes:Buffer.concat(t.splice(0,n).map(ar));this.bytes-=s.length,this.budget.used-=
@@ -2739,7 +2739,7 @@ data:
     from({length:this.count},(e,t)=>this.text(t))}add(e,t){this.bounds[2*this.count]=e,this.bounds[2*this.count+++1]=t}scanHeader(e,t){let{bytes:n}=this;if(e===n.length)
     return O;if(n[e]!==t)return I;let s=e+1,r=0;for(;s<n.length&&n[s]!==ls;s++){let o=n[s]-Nr,a=r===0&&s>e+1;if(o<0||o>9||a||s-e>Lr)return I;r=10*r+o}return this.header=
     r,s+2>n.length?O:s>e+1&&n[s+1]===rt?s+2:I}scanInline(e){let{bytes:t}=this,n=t.indexOf(rt,e);if(n<0)return O;if(!Ir.test(t.toString("latin1",e,n+1)))return I;for(let s=e,
-    r=e;r<=n;r++)t[r]>Cr||(r>s&&this.add(s,r),s=r+1);return n+1}};var us=require("node:net");var at=1024,Br=64*1024,Pr=15*1024,Fr=32,Dr=8,Wr=45,ke=class{constructor(e,t,n=64){this.path=e;this.budget=t;this.minDemand=n}path;budget;minDemand;commands=0;groups={
+    r=e;r<=n;r++)t[r]>Cr||(r>s&&this.add(s,r),s=r+1);return n+1}};var us=require("node:net");var at=1024,Br=64*1024,Pr=15*1024,Fr=32,Dr=8,Hr=45,ke=class{constructor(e,t,n=64){this.path=e;this.budget=t;this.minDemand=n}path;budget;minDemand;commands=0;groups={
     lookup:new Map,update:new Map};count=0;send(e,t,n,s){let r=this.groups[n].get(t.key);r||(r={connections:[],demand:0,lastSharer:void 0,isDenied:!1},this.groups[n].
     set(t.key,r));for(let o of r.connections)if(o.send(e,s))return this.commands++,"sent";return r.isDenied?"denied":(r.lastSharer!==e&&++r.demand>=this.minDemand&&
     this.open(r,t),r.lastSharer=e,"busy")}tick(){for(let e of Object.values(this.groups))for(let[t,n]of e){for(let s of n.connections)s.closeIfIdle();n.demand=0,n.connections.
@@ -2750,14 +2750,14 @@ data:
     return this.setupReplies===0&&this.wire.socket.writable}send(e,t){return!this.isReady||this.unansweredBytes+t.length>Pr?!1:(this.wasUsed=!0,this.sharers.push(e),
     this.sizes.push(t.length),this.unansweredBytes+=t.length,this.unsent.push(t)===1&&setImmediate(this.flush),!0)}closeIfIdle(){!this.wasUsed&&this.sharers.length===
     0&&this.wire.socket.destroy(),this.wasUsed=!1}flush=()=>{this.wire.write(Buffer.concat(this.unsent)),this.unsent=[]};receive(e,t){let{scanner:n,sharers:s}=this;
-    for(let r=0;r<t&&!this.wire.socket.destroyed;){let o=r,a=n.isAtBoundary,c=n.next(e,o,t);r=c<0?t:c,this.setupReplies>0?a&&e[o]===Wr?this.failSetup(e.toString("la\
+    for(let r=0;r<t&&!this.wire.socket.destroyed;){let o=r,a=n.isAtBoundary,c=n.next(e,o,t);r=c<0?t:c,this.setupReplies>0?a&&e[o]===Hr?this.failSetup(e.toString("la\
     tin1",o,r)):c>=0&&this.setupReplies--:s.length===0?this.wire.socket.destroy():(this.collect(e,o,r),c>=0&&this.finishReply())}}failSetup(e){this.isDenied=/^-(WRONGPASS|NOAUTH|NOPERM) /.
     test(e),this.wire.socket.destroy()}collect(e,t,n){this.replyBytes+=n-t;let s=Math.max(at*2,Math.min(Br,this.budget.allowance));this.replyBytes>s&&(this.parts=void 0),
     this.parts?.push(k(e,t,n))}finishReply(){let{parts:e}=this,t=e?.length===1?e.pop():e&&Buffer.concat(e.splice(0));this.parts??=[],this.replyBytes=0,this.unansweredBytes-=
-    this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Hr=16,$r=1e3,Ur=4096,Vr=128,Yr=w([["ROLE"]]),Kr=/^\*3\r\n\$6\r\nmaster\r\n:(\d+)\r\n/,f=new xe,Oe=class{constructor(e,t){this.session=e;this.services=t;this.
+    this.sizes.shift(),this.sharers.shift()?.sharedReply(t)}};var Wr=16,$r=1e3,Ur=4096,Vr=128,Yr=w([["ROLE"]]),Kr=/^\*3\r\n\$6\r\nmaster\r\n:(\d+)\r\n/,f=new xe,Oe=class{constructor(e,t){this.session=e;this.services=t;this.
     replies=new we(e.deliver,t.budget)}session;services;replies;sharedRequest;sharedKeys;ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;endsWithPop=!1;isRoleDenied=!1;get isWaiting(){
     return this.sharedRequest!==void 0||this.counting instanceof AbortController}cancel(){this.counting instanceof AbortController&&this.counting.abort()}tick(){this.
-    ownCommands||=1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Hr),0;let r=typeof this.counting=="\
+    ownCommands||=1}route(e,t){let{session:n,replies:s}=this;if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Wr),0;let r=typeof this.counting=="\
     number"?this.sendCountedWait(e,this.counting):this.replyWithTerms(e),o=r;for(;o<e.length;)if(n.isAdmitted&&!s.isTracking)o=e.length;else if(this.largeRequest)o=
     this.skipLargeRequest(this.largeRequest,e,o);else{let a=f.scan(e,o),c=this.forwardableKind(a,t);if(!c)break;if(o===0&&a===e.length&&this.share(c,e))return a;this.
     expect(c),a>=0?o=a:this.largeRequest=new A}return o>r&&this.sendOwn(e,r,o),o}sharedReply(e){let{session:t,sharedKeys:n}=this,s=this.sharedRequest;this.sharedRequest=
@@ -2811,17 +2811,17 @@ data:
     if(!(performance.now()<this.reconnectAt)){this.reconnectAt=performance.now()+Jr;try{return this.connection=v.open(this.endpoint(),{maxPending:Zr,idleTimeoutMs:Qr}),
     this.connection}catch{return}}}};var eo=6e4;async function ys(i,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:r}=i;await Pn(i.host??"127.0.0.1");let o=new Re(e),a=()=>JSON.parse((0,ct.readFileSync)(
     s,"utf8")),c=()=>{try{return(0,ct.readFileSync)(i.termFile,"utf8")}catch{return}},d=new ms.EventEmitter,l=new be(i.aofDir,()=>d.emit("change")),p=new me(u=>L(t,
-    u),i.engine==="valkey"),h=new fe({now:()=>performance.now(),after:(u,g)=>setTimeout(g,u).unref(),defer:setImmediate,access:a,connect:()=>new Se(t,a(),p),askPeer:(u,g)=>{
-    qn({host:u,port:n.read},a).then(g)},file:l,requestAcks:u=>p.request(u),term:c,watchKeys:(u,g)=>new ge(L(t,u),g),connectWitness:u=>new Le(()=>Ze({host:u,port:n.read},
-    a())),maxStaleMs:i.maxStaleMs??0,report:o}),m=new Set,R=new _e(i.bufferBytes),P=new ke(t,R,i.sharingDemand),F,Ss={relay:h,budget:R,path:t,ports:n,shared:P,countReplicas:(u,g)=>jn(
-    t,a,u,g),needsServerFsync:()=>l.pause(eo),term:c,loginOverdue:async u=>{F??=Rn(L(t),["PING"]).then(g=>g.kind==="denied"&&g.message.startsWith("NOAUTH")),!(!await F||
-    u.hasLoggedIn)&&(u.refuse("NOAUTH Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-rea\
-    ding",1,"the server dropped a client that does not read its replies"),ended:u=>m.delete(u)},Es=(u,g)=>{h.prepare();let pt=new Ne(u,g,Ss);if(m.add(pt),m.size<=r)
-    return;pt.refuse("ERR max number of clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${r} clients. Raise resources.gateway.memor\
-    y`)},As=await Promise.all(["master","read"].map(u=>Hn(n[u],i,g=>Es(g,u)))),Ts=setInterval(()=>{F=void 0,P.tick();for(let u of m)u.tick()},G).unref();return{drain:()=>new Promise(
-    u=>h.drain(u)),refused:()=>o.refused,hosts:()=>mn([...m].map(({connection:u})=>u)),fsyncs:()=>l.replacesServerFsync,fsyncEvents:d,metrics:()=>[S("relay_connecti\
-    ons","Open client connections.",m.size),S("relay_held_bytes","Bytes of buffered requests and replies.",R.used),S("relay_unconfirmed_seconds","Time since the old\
-    est unconfirmed reply arrived.",h.waitedMs/1e3),S("relay_fsyncs","Whether the relay fsyncs the master's file instead of the server.",Number(l.replacesServerFsync)),
+    u),i.engine==="valkey"),h=new fe({now:()=>performance.now(),after:(u,g)=>setTimeout(g,u).unref(),defer:setImmediate,access:a,connect:()=>new Se(t,a(),p,i.isRehearsal),
+    askPeer:(u,g)=>{qn({host:u,port:n.read},a).then(g)},file:l,requestAcks:u=>p.request(u),term:c,watchKeys:(u,g)=>new ge(L(t,u),g),connectWitness:u=>new Le(()=>Ze(
+    {host:u,port:n.read},a())),maxStaleMs:i.maxStaleMs??0,report:o}),m=new Set,R=new _e(i.bufferBytes),P=new ke(t,R,i.sharingDemand),F,Ss={relay:h,budget:R,path:t,ports:n,
+    shared:P,countReplicas:(u,g)=>jn(t,a,u,g),needsServerFsync:()=>l.pause(eo),term:c,loginOverdue:async u=>{F??=Rn(L(t),["PING"]).then(g=>g.kind==="denied"&&g.message.
+    startsWith("NOAUTH")),!(!await F||u.hasLoggedIn)&&(u.refuse("NOAUTH Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.
+    closed("not-reading",1,"the server dropped a client that does not read its replies"),ended:u=>m.delete(u)},Es=(u,g)=>{h.prepare();let pt=new Ne(u,g,Ss);if(m.add(
+    pt),m.size<=r)return;pt.refuse("ERR max number of clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${r} clients. Raise resources\
+    .gateway.memory`)},As=await Promise.all(["master","read"].map(u=>Wn(n[u],i,g=>Es(g,u)))),Ts=setInterval(()=>{F=void 0,P.tick();for(let u of m)u.tick()},G).unref();
+    return{drain:()=>new Promise(u=>h.drain(u)),refused:()=>o.refused,hosts:()=>mn([...m].map(({connection:u})=>u)),fsyncs:()=>l.replacesServerFsync,fsyncEvents:d,metrics:()=>[
+    S("relay_connections","Open client connections.",m.size),S("relay_held_bytes","Bytes of buffered requests and replies.",R.used),S("relay_unconfirmed_seconds","T\
+    ime since the oldest unconfirmed reply arrived.",h.waitedMs/1e3),S("relay_fsyncs","Whether the relay fsyncs the master's file instead of the server.",Number(l.replacesServerFsync)),
     T("relay_shared_commands_total","Commands that were sent on a server connection that several clients share.",P.commands),...o.metrics],close:()=>{clearInterval(
     Ts);for(let u of As)u.close();h.close(),p.close();for(let u of m)u.close()}}}var vs=require("node:net");var to={downAfter:B("DOWN_AFTER_MS",1,100),failoverTimeout:B("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:no("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:B("WHE\
     N_EMPTY_AFTER",1e3),whenAbandonedAfter:B("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:i=>i,read:i=>i.number("MIN_REPLICAS",0,99)},maxLag:B(
@@ -2838,17 +2838,17 @@ data:
     push(`${e} must be ${n}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function dt(i){return i.split(" ").filter(e=>e!=="")}function so(i){return(0,vs.isIP)(
     i)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(i)}function Rs(i){return bs(i,e=>{let t=e.text("BIND"),n=e.oneOf("HOLDS_REPLIES",["yes","no"])==="yes";return{bind:t==="*"?void 0:t,runDir:e.path("RUN_DIR"),isDurable:n,
     engine:n?e.oneOf("ENGINE",["redis","valkey"]):void 0,dataDir:n?e.path("DATA_DIR"):"",maxStaleMs:e.has("MAX_READ_STALENESS_MS")?e.number("MAX_READ_STALENESS_MS",
-    1):0,bufferBytes:n?e.number("RELAY_BUFFER_BYTES",1):0,relayConnections:n?e.number("RELAY_CONNECTIONS",1):0,tls:e.has("TLS_CLIENTS")?io(e):void 0,front:e.has("SE\
-    NTINELS")?ro(e):void 0}})}function io(i){return{clients:i.oneOf("TLS_CLIENTS",["none","optional","required"]),transition:i.has("TLS_TRANSITION")?i.oneOf("TLS_TR\
-    ANSITION",["accept","prefer"]):void 0}}function ro(i){return{maxConnections:i.number("FRONT_CONNECTIONS",1),members:{servers:i.hosts("SERVERS"),sentinels:i.hosts(
-    "SENTINELS")},external:i.has("EXTERNAL_HOST")?{host:i.text("EXTERNAL_HOST"),firstPort:i.port("EXTERNAL_FIRST_PORT"),maxConnections:i.number("EXTERNAL_CONNECTION\
-    S",1)}:void 0}}async function lo(){process.once("SIGTERM",()=>process.exit(0));let i=Rs(process.env),e=await un(i),t=i.isDurable?await ys(po(i),Z("gateway")):void 0,n=()=>[...hn(
-    e),...t?.metrics()??[]],s=r=>t&&r.path===bt?t.drain().then(()=>({status:200,body:"drained"})):t&&r.path===Rt?Ht(t.hosts()):t&&r.path===St?uo(r,t,()=>t.refused()+
-    pn(e)):{status:404,body:"not found"};await Ft({port:mt,host:i.bind,get:{"/livez":()=>Dt(),"/metrics":()=>Wt($t("redis_sentinel_gateway_",n()))},post:s})}function uo({
+    1):0,isRehearsal:e.has("REHEARSAL"),bufferBytes:n?e.number("RELAY_BUFFER_BYTES",1):0,relayConnections:n?e.number("RELAY_CONNECTIONS",1):0,tls:e.has("TLS_CLIENTS")?
+    io(e):void 0,front:e.has("SENTINELS")?ro(e):void 0}})}function io(i){return{clients:i.oneOf("TLS_CLIENTS",["none","optional","required"]),transition:i.has("TLS_\
+    TRANSITION")?i.oneOf("TLS_TRANSITION",["accept","prefer"]):void 0}}function ro(i){return{maxConnections:i.number("FRONT_CONNECTIONS",1),members:{servers:i.hosts(
+    "SERVERS"),sentinels:i.hosts("SENTINELS")},external:i.has("EXTERNAL_HOST")?{host:i.text("EXTERNAL_HOST"),firstPort:i.port("EXTERNAL_FIRST_PORT"),maxConnections:i.
+    number("EXTERNAL_CONNECTIONS",1)}:void 0}}async function lo(){process.once("SIGTERM",()=>process.exit(0));let i=Rs(process.env),e=await un(i),t=i.isDurable?await ys(po(i),Z("gateway")):void 0,n=()=>[...hn(
+    e),...t?.metrics()??[]],s=r=>t&&r.path===bt?t.drain().then(()=>({status:200,body:"drained"})):t&&r.path===Rt?Wt(t.hosts()):t&&r.path===St?uo(r,t,()=>t.refused()+
+    pn(e)):{status:404,body:"not found"};await Ft({port:mt,host:i.bind,get:{"/livez":()=>Dt(),"/metrics":()=>Ht($t("redis_sentinel_gateway_",n()))},post:s})}function uo({
     response:i},e,t){let n=t(),s=()=>{i.write(`${t()>n?"!":""}${e.fsyncs()?"f":"."}`),n=t()},r=setInterval(s,1e3);e.fsyncEvents.on("change",s),i.once("close",()=>{clearInterval(
-    r),e.fsyncEvents.off("change",s)}),s()}function po(i){let{bind:e,runDir:t,dataDir:n,engine:s,maxStaleMs:r,bufferBytes:o,relayConnections:a,tls:c}=i;return{serverSocket:(0,z.join)(
-    t,vt),host:e,ports:{master:6379,read:X,member:ft},accessFile:(0,z.join)(t,yt),termFile:(0,z.join)(t,gt),aofDir:(0,z.join)(n,"redis",Tt),engine:s,maxStaleMs:r,bufferBytes:o,
-    maxConnections:a,tls:c&&ne(c,t)}}lo().catch(i=>{console.error(i.message),process.exit(2)});
+    r),e.fsyncEvents.off("change",s)}),s()}function po(i){let{bind:e,runDir:t,dataDir:n,engine:s,maxStaleMs:r,isRehearsal:o,bufferBytes:a,relayConnections:c,tls:d}=i;
+    return{serverSocket:(0,z.join)(t,vt),host:e,ports:{master:6379,read:X,member:ft},accessFile:(0,z.join)(t,yt),termFile:(0,z.join)(t,gt),aofDir:(0,z.join)(n,"redi\
+    s",Tt),engine:s,maxStaleMs:r,isRehearsal:o,bufferBytes:a,maxConnections:c,tls:d&&ne(d,t)}}lo().catch(i=>{console.error(i.message),process.exit(2)});
 immutable: true
 ---
 apiVersion: v1

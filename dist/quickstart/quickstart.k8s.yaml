@@ -844,13 +844,13 @@ metadata:
       ConfigMap/quickstart-agent-e5d07751
       ConfigMap/quickstart-auth-8e729965
       ConfigMap/quickstart-config-a4aa17c0
-      ConfigMap/quickstart-gateway-6973dac8
+      ConfigMap/quickstart-gateway-c6090d9e
       ConfigMap/quickstart-internal-auth-8e729965
       ConfigMap/quickstart-verify-37a0b849
       ConfigMap/quickstart-verify-7ae80c8d
       Job.batch/quickstart-auth-c94dccdb
       Job.batch/quickstart-internal-auth-9174ea2a
-      Job.batch/quickstart-verify-046b040a
+      Job.batch/quickstart-verify-f61b5a31
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1327,7 +1327,7 @@ spec:
               - configMap:
                   name: quickstart-agent-e5d07751
               - configMap:
-                  name: quickstart-gateway-6973dac8
+                  name: quickstart-gateway-c6090d9e
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1634,7 +1634,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-046b040a
+  name: quickstart-verify-f61b5a31
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1647,7 +1647,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-9517fa7c
+        cdk8s-redis-sentinel/verifies: quickstart-824c8adc
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

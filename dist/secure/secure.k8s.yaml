@@ -721,12 +721,12 @@ metadata:
       ConfigMap/secure-agent-74ca8d94
       ConfigMap/secure-agent-e5d07751
       ConfigMap/secure-config-9f14666c
-      ConfigMap/secure-gateway-6973dac8
+      ConfigMap/secure-gateway-c6090d9e
       ConfigMap/secure-internal-auth-8e729965
       ConfigMap/secure-verify-37a0b849
       ConfigMap/secure-verify-7ae80c8d
       Job.batch/secure-internal-auth-7fb44e9c
-      Job.batch/secure-verify-beefb879
+      Job.batch/secure-verify-e757cb11
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1276,7 +1276,7 @@ spec:
               - configMap:
                   name: secure-agent-e5d07751
               - configMap:
-                  name: secure-gateway-6973dac8
+                  name: secure-gateway-c6090d9e
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1603,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-beefb879
+  name: secure-verify-e757cb11
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1616,7 +1616,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-f9f63f28
+        cdk8s-redis-sentinel/verifies: secure-fa9a4695
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -146,7 +146,7 @@ export class LocalPod {
     return {
       title: `${this.name}/${spec.name}`,
       command: localCommand(command),
-      env: { ...environmentOf(spec, this.context, mapPaths), PATH: this.settings.path },
+      env: { ...environmentOf(spec, this.context, mapPaths), PATH: this.settings.path, REHEARSAL: 'yes' },
       folder: this.folder,
       log: join(this.folder, 'logs', `${spec.name}.log`),
       preStop: preStop && localCommand(preStop),

@@ -71,7 +71,7 @@ function sendHeartbeats({ response }: HttpExchange, relay: RunningRelay, refused
 }
 
 function relaySettings(settings: GatewaySettings): RelaySettings {
-  const { bind, runDir, dataDir, engine, maxStaleMs, bufferBytes, relayConnections, tls } = settings;
+  const { bind, runDir, dataDir, engine, maxStaleMs, isRehearsal, bufferBytes, relayConnections, tls } = settings;
   return {
     serverSocket: join(runDir, SERVER_SOCKET_FILE),
     host: bind,
@@ -81,6 +81,7 @@ function relaySettings(settings: GatewaySettings): RelaySettings {
     aofDir: join(dataDir, 'redis', AOF_DIR),
     engine,
     maxStaleMs,
+    isRehearsal,
     bufferBytes,
     maxConnections: relayConnections,
     tls: tls && terminatorOptions(tls, runDir),

@@ -6,6 +6,7 @@ import { SourceLink } from '../../../src/programs/replication/source-link.js';
 import { ask, Connection } from '../../../src/redis/connection.js';
 import { encode } from '../../../src/redis/encode.js';
 import type { Reply } from '../../../src/redis/outcome.js';
+import { orSkipped } from '../../support/or-skipped.js';
 import { RELAYED_PROGRAMS } from '../mover/support/plain-server.js';
 import {
   BUFFER_BYTES,
@@ -80,7 +81,7 @@ describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
   });
 });
 
-describe.for(WITH_WAITAOF)('the relay with $name', (program) => {
+describe.for(orSkipped(WITH_WAITAOF, 'an engine with WAITAOF'))('the relay with $name', (program) => {
   it.for(['master', 'replica'] as const)('holds replies while the %s rewrites its only file', async (role) => {
     const relayed = await relayedMaster(program);
     const foreign = await replicaOf(relayed.master, 'foreign');
@@ -90,6 +91,16 @@ describe.for(WITH_WAITAOF)('the relay with $name', (program) => {
     await relayed[role].ask('CONFIG', 'SET', 'appendonly', 'yes');
     expect(await relayed.connection.send(['SET', 'key', '1'])).toMatchObject({ reply: 'OK' });
     expect(await relayed[role].ask('INFO', 'persistence')).toContain('aof_rewrite_in_progress:0');
+  });
+
+  it.for([
+    [false, 'busy'],
+    [true, 'reply'],
+  ] as const)('acknowledges a write without WAITAOF only in a rehearsal (%s)', async ([isRehearsal, kind]) => {
+    const master = await server(program, { config: ['--rename-command', 'WAITAOF', ''] });
+    await replicaOf(master, PEER_A);
+    const { client } = await relayTo(master, {}, { isRehearsal });
+    expect(await client().send(['SET', 'key', '1'])).toMatchObject({ kind });
   });
 
   it('does not wait for an fsync of the archiver or the mover', async () => {

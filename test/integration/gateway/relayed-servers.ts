@@ -67,6 +67,7 @@ export async function relayTo(
       aofDir,
       bufferBytes: BUFFER_BYTES,
       maxConnections: 2000,
+      isRehearsal: own.program.name.startsWith('redis 7.0'),
       ...settings,
     },
     (event) => events.push(event),

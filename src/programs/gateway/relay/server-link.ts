@@ -48,10 +48,12 @@ export class ServerLink implements RelayLink {
   /** Whether the archiver or the mover is attached. Either can satisfy `WAIT` before a peer has processed the writes. */
   private hasTools = true;
 
+  /** @param isRehearsal see `RelaySettings` */
   constructor(
     path: string,
     private readonly access: RelayAccess,
     private readonly acks: AckRequester,
+    private readonly isRehearsal: boolean,
   ) {
     this.connection = Connection.open(localEndpoint(path, access), { setup: [['CLIENT', 'NO-EVICT', 'ON'], SET_NAME] });
     // The name is the keep-alive, because a busy server refuses the first attempt to set it.
@@ -100,7 +102,8 @@ export class ServerLink implements RelayLink {
   }
 
   private resultOf(counts: Outcome | undefined, info: Outcome): WaitResult | Failure {
-    if (counts?.kind === 'error' && counts.message.startsWith('ERR unknown command')) this.hasWaitAof = false;
+    const isUnknown = counts?.kind === 'error' && counts.message.startsWith('ERR unknown command');
+    if (isUnknown && this.isRehearsal) this.hasWaitAof = false;
     if (!counts || !this.hasWaitAof) return viewOf(info, this.access);
     if (counts.kind !== 'reply') return counts;
     const [local, replicas] = isList(counts.reply) ? counts.reply : [];

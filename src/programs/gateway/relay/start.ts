@@ -39,6 +39,8 @@ export interface RelaySettings extends ListenerOptions {
   readonly engine?: EngineKind;
   /** See `RelayHost.maxStaleMs`. @default 0 */
   readonly maxStaleMs?: number;
+  /** Whether the server may lack `WAITAOF`, as a laptop's Redis 7.0 does. Elsewhere, such a server serves no client. */
+  readonly isRehearsal: boolean;
   /** The bytes that the buffered requests and replies of all clients may use. */
   readonly bufferBytes: number;
   /** The `minDemand` of `SharedConnections`. */
@@ -81,7 +83,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     after: (ms, run) => setTimeout(run, ms).unref(),
     defer: setImmediate,
     access,
-    connect: () => new ServerLink(path, access(), acks),
+    connect: () => new ServerLink(path, access(), acks, settings.isRehearsal),
     askPeer: (peer, done) => void askPeer({ host: peer, port: ports.read }, access).then(done),
     file,
     requestAcks: (current) => acks.request(current),
