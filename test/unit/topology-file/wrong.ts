@@ -406,6 +406,24 @@ export const WRONG: readonly Wrong[] = [
       "1:17: 'images.node' must contain Node.js 26 or newer, got 'docker.io/library/node:24.24.0-slim'. Choose a newer image, or remove the setting to use the default one.",
   },
   {
+    topology: 'images: { redis: "docker.io/library/redis:7.2.11-alpine" }',
+    by: 'rules',
+    message:
+      "1:18: 'images.redis' must contain redis 7.4 or newer in the durable profile, got 'docker.io/library/redis:7.2.11-alpine'. Choose a newer image, or remove the setting to use the default one.",
+  },
+  {
+    topology: '{ profile: cache, images: { redis: "mirror.example.com:5000/redis:6" } }',
+    by: 'rules',
+    message:
+      "1:36: 'images.redis' must contain redis 7.2 or newer in the cache profile, got 'mirror.example.com:5000/redis:6'. Choose a newer image, or remove the setting to use the default one.",
+  },
+  {
+    topology: '{ engine: valkey, images: { redis: "valkey/valkey:7.2" } }',
+    by: 'rules',
+    message:
+      "1:36: 'images.redis' must contain valkey 8.0 or newer in the durable profile, got 'valkey/valkey:7.2'. Choose a newer image, or remove the setting to use the default one.",
+  },
+  {
     topology: 'verification: { image: "gcr.io/distroless/nodejs22-debian12" }',
     by: 'rules',
     message:

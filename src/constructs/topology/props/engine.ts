@@ -6,6 +6,7 @@ import {
   OLDEST_VERSION,
 } from '../../../contract/engine/engine.js';
 import { OLDEST_NODE_VERSION, REDIS_VERSION, VALKEY_VERSION } from '../../../contract/versions/images.js';
+import { isAtLeast } from '../../../contract/versions/version.js';
 import { EXPORTER_IMAGE, HAPROXY_IMAGE, mirrored, NODE_IMAGE, RCLONE_IMAGE } from '../../kube/images.js';
 import { type Alternatives, alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { hasFormat, hasToken } from '../../schema/tokens.js';
@@ -101,6 +102,7 @@ export interface EngineSettings
 }
 
 const DISTROLESS_NODE_DIR = '/nodejs/bin';
+const NEWER_IMAGE = 'Choose a newer image, or remove the setting to use the default one.';
 
 export const engineKeys: EntriesOf<EngineProps> = {
   engine: either({ redis: Engine.redis(), valkey: Engine.valkey() }, engineOfVersion()),
@@ -199,7 +201,21 @@ export function* engineRules(
       message: `'engine.digest' must be 'sha256:' and 64 lower-case hexadecimal digits, got '${engine.digest}'. Copy the digest from the registry, or remove it.`,
     };
   }
+  yield* engineImageRules(props.images?.redis, profile);
   yield* overrideRules(props);
+}
+
+/** Matches the engine and its version in the name of an official image, also in a mirror. */
+const ENGINE_VERSION = /(?:^|\/)(redis|valkey):(\d+)(?:\.(\d+))?(?:$|[.@-])/;
+
+/** Refuses an image whose name shows that its engine is too old. A tag such as `7` pulls the newest minor version. */
+function* engineImageRules(image: string | undefined, profile: ProfileSettings['profile']): Generator<Violation> {
+  const [, kind, major, minor = Infinity] = ENGINE_VERSION.exec(image ?? '') ?? [];
+  if (kind === undefined) return;
+  const oldest = (profile.values.isDurable ? OLDEST_DURABLE_VERSION : OLDEST_VERSION)[kind as EngineKind];
+  if (isAtLeast(`${major}.${minor}`, oldest)) return;
+  const rule = `'images.redis' must contain ${kind} ${oldest} or newer in the ${profile.values.name} profile`;
+  yield violation(['images', 'redis'], rule, image, NEWER_IMAGE);
 }
 
 const REFERENCE = /^[a-z0-9]([a-z0-9._/:-]*[a-z0-9])?(:[\w][\w.-]{0,127})?(@sha256:[0-9a-f]{64})?$/;
@@ -223,7 +239,7 @@ export function* nodeImageRules(path: string[], image: string | undefined): Gene
   const [, official, distroless] = NODE_MAJOR.exec(image ?? '') ?? [];
   if (Number(official ?? distroless) < OLDEST_NODE_VERSION) {
     const rule = `'${path.join('.')}' must contain Node.js ${OLDEST_NODE_VERSION} or newer`;
-    yield violation(path, rule, image, 'Choose a newer image, or remove the setting to use the default one.');
+    yield violation(path, rule, image, NEWER_IMAGE);
   }
 }
 
