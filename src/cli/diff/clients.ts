@@ -215,7 +215,7 @@ function relayChange({ isDurable }: TopologyManifest): RuleFinding {
   const overlap = { message: 'Reads from a replica can fail until all pods are replaced' };
   if (!isDurable) return { message: 'Replies no longer wait for a replica', overlap };
   return {
-    message: 'Every reply waits for a replica',
+    message: 'Every write waits for a replica',
     advice: `If applications read from replicas, first allow port ${RELAY_READ_PORT} in their own NetworkPolicies`,
     overlap,
   };

@@ -116,8 +116,8 @@ function isolationLoss(topology: TopologyManifest): string {
   return `up to ${Number(topology.setting('MAX_LAG')) + LAG_MARGIN_SECONDS} s of writes`;
 }
 
-function readStaleness({ isDurable, pod }: TopologyManifest): string | undefined {
-  if (!isDurable) return undefined;
+function readStaleness({ profile, isDurable, pod }: TopologyManifest): string | undefined {
+  if (!isDurable) return profile && 'can be stale in a partition';
   const variables = [...(pod?.initContainers ?? []), ...(pod?.containers ?? [])].flatMap(({ env = [] }) => env);
   const ms = variables.find(({ name }) => name === 'MAX_READ_STALENESS_MS')?.value;
   return ms === undefined ? 'is never stale' : `can be ${ms} ms stale after a failover`;

@@ -49,6 +49,14 @@ export const CASES: readonly Case[] = [
     'change',
     /can be 100 ms stale .*before: is never stale/,
   ],
+  [
+    'stale reads after a move to durable',
+    ASYNC,
+    'maxReadStaleness: 1s',
+    'guarantees',
+    'change',
+    /can be 1000 ms stale .*before: can be stale in a partition/,
+  ],
   ['TLS in steps', ASYNC, `${ASYNC}tls: { secret: {}, transition: accept }`, 'topology', 'change', /TLS: stage 1 of 4/],
   ['TLS for clients too early', tls('accept'), tls('prefer'), 'topology', 'danger', /skips a stage/],
   ['TLS for the clients of durable', durableTls('accept'), durableTls('prefer'), 'topology', 'change', /stage 3 of 4/],
@@ -86,7 +94,7 @@ export const CASES: readonly Case[] = [
   ['the master name', '', 'masterName: shop', 'topology', 'danger', /from `mymaster` to `shop`/],
   ['separate Sentinels', ASYNC, SEPARATE, 'topology', 'danger', /3 Sentinels in separate pods instead of 0/],
   ['durable, for the guarantees', ASYNC, DURABLE, 'guarantees', 'change', /master loses no acknowledged write/],
-  ['durable, for the clients', ASYNC, DURABLE, 'clients', 'change', /Every reply waits for a replica/],
+  ['durable, for the clients', ASYNC, DURABLE, 'clients', 'change', /Every write waits for a replica/],
   ['durable back to async', DURABLE, ASYNC, 'clients', 'change', /no longer wait/],
   // Removed connections to another copy of the data.
   ['a removed standbyOf', STANDBY, '', 'topology', 'danger', /^`standbyOf` is removed/],
