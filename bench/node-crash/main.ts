@@ -1,7 +1,7 @@
 // node bench/run.mjs bench/node-crash [--crashes 30] [--keep]
 //   Deploys dist/production, and crashes the master's node again and again while clients write. After each crash, it
 //   saves the history and all logs in the results folder, so that a rare long outage can be explained afterwards.
-//   Needs FAULTS. Exits with 1 if a confirmed write was lost.
+//   Needs FAULTS. Exits with 1 if an acknowledged write was lost.
 //   --keep   Appends each result to bench/records/node-crashes.jsonl.
 import { appendFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
@@ -43,7 +43,7 @@ export async function main(args: readonly string[]): Promise<number> {
   }
   const outages = results.map(({ outageMs }) => outageMs);
   console.log(`Write outage: median ${median(outages)} ms, worst ${Math.max(...outages)} ms`);
-  return Number(results.some(({ lostConfirmed }) => lostConfirmed > 0));
+  return Number(results.some(({ lost }) => lost > 0));
 }
 
 interface Crash {

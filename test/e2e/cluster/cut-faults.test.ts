@@ -77,7 +77,7 @@ describe('a fault during a cutover under write load', () => {
 
   afterAll(() => source?.delete());
 
-  it.for(FAULTS)('$name: no confirmed write is lost, and one side accepts writes again', async (fault, { skip }) => {
+  it.for(FAULTS)('$name: no write is lost, and one side accepts writes again', async (fault, { skip }) => {
     skip(fault.repair !== undefined && !canControlNodes);
     await withDiagnostics([source], async () => {
       const { kubectl } = source;
@@ -94,7 +94,7 @@ describe('a fault during a cutover under write load', () => {
       // Before a cutover and after a rollback, the target has no master, and server 0 receives the data.
       const heir = isBack ? (await to.healthy(90)).master : (to.manifest.serverNames[0] as string);
       const scene = { from, master, mover: await moverPod() };
-      const load = await Load.start(client, fault.name.replaceAll(' ', '-'), { writers: 6, pause: 1 });
+      const load = await Load.start(client, fault.name.replaceAll(' ', '-'), { writers: 6, pause: 1, wait: 0 });
       const slowing = ['node', '-e', SLOW_CUT, old.master, heir, `${SLOWED_MS}`, client.passwordFile];
       await kubectl.dialogue(client.name, 'load', slowing).ask();
       const cut = await cutover.begin(...direction, '--switch-service', SERVICE);
@@ -109,10 +109,8 @@ describe('a fault during a cutover under write load', () => {
       const window = load.clock.there(fault.name, began, Date.now());
       console.log(await cut.said);
       const report = check(await load.stop(), [window]);
-      await recordSeries(from, { name: `in a cut: ${fault.name}` }, report, [report.lost.length], LIMIT_MS);
-      expect(report.confirmed).toBeGreaterThan(0);
-      expect(report.lostConfirmed).toEqual([]);
-      expect(report.outages[0]?.ms).toBeLessThanOrEqual(within(LIMIT_MS));
+      await recordSeries(from, { name: `in a cut: ${fault.name}` }, report, [report.lost.length], within(LIMIT_MS));
+      expect(report.lost).toEqual([]);
     });
   });
 

@@ -37,12 +37,12 @@ describe.each(cases)('$name', ({ manifest, faults }) => {
     }));
 
   for (const fault of faults) {
-    it(`loses no confirmed write when its master has a fault: ${fault.name}`, () =>
+    it(`loses no more than its profile allows when its master has a fault: ${fault.name}`, () =>
       withDiagnostics([deployment], async () => {
         const { report, lostEach, masters } = await underLoad(deployment, fault);
         expect(report.lostConfirmed).toEqual([]);
-        expect(Math.max(...lostEach)).toBeLessThanOrEqual(fault === SIGKILL ? LOST_IN_FLIGHT : 0);
-        expect(report.acknowledged).toBeGreaterThan(0);
+        const canLose = fault === SIGKILL && !deployment.manifest.isDurable;
+        expect(Math.max(...lostEach)).toBeLessThanOrEqual(canLose ? LOST_IN_FLIGHT : 0);
         expect(masters).toHaveLength(2);
       }));
   }

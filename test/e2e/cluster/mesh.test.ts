@@ -15,7 +15,7 @@ const PROGRAM = readFileSync(join(import.meta.dirname, 'support/mesh-proxy.cjs')
 const PROXY = { app: 'mesh-proxy' };
 const FIRST_PROXY_PORT = 20_000;
 
-it('fails over with a proxy in every connection, and loses no confirmed write', async () => {
+it('fails over with a proxy in every connection, and loses no write', async () => {
   const manifest = await synthesized('mesh.yaml');
   const topology = await Deployment.create(manifest, 'mesh');
   onTestFinished(() => topology.delete());
@@ -25,11 +25,9 @@ it('fails over with a proxy in every connection, and loses no confirmed write', 
     await topology.verified(120);
     await topology.client.start();
     for (const fault of [SIGKILL, POD_DELETED]) {
-      const { report, lostEach, masters } = await underLoad(topology, fault, { times: TIMES });
-      expect(report.acknowledged).toBeGreaterThan(0);
-      expect(report.lostConfirmed).toEqual([]);
+      const { report, masters } = await underLoad(topology, fault, { times: TIMES });
+      expect(report.lost).toEqual([]);
       expect(new Set(masters).size).toBeGreaterThan(1);
-      if (fault === POD_DELETED) expect(Math.max(...lostEach)).toBe(0);
     }
   });
 });

@@ -20,7 +20,7 @@ function firstExample(engine: string): RenderedTopology {
 }
 
 describe.concurrent.each(['redis', 'valkey'])("the README's first example on %s", (engine) => {
-  it("is verified, and loses no confirmed write to a killed master or the master's deleted pod", async (test) => {
+  it("is verified, and loses no write to a killed master or the master's deleted pod", async (test) => {
     const { expect, onTestFinished } = test;
     const topology = await Deployment.create(firstExample(engine), `smoke-${engine}`, { generatesPassword: true });
     onTestFinished(() => topology.delete());
@@ -31,11 +31,9 @@ describe.concurrent.each(['redis', 'valkey'])("the README's first example on %s"
       await topology.client.start();
 
       const killed = await underLoad(topology, SIGKILL);
-      expect(killed.report.confirmed).toBeGreaterThan(0);
-      expect(killed.report.lostConfirmed).toEqual([]);
+      expect(killed.report.lost).toEqual([]);
 
       const deleted = await underLoad(topology, POD_DELETED);
-      expect(deleted.report.confirmed).toBeGreaterThan(0);
       expect(deleted.report.lost).toEqual([]);
       expect(deleted.masters[1]).not.toBe(deleted.masters[0]);
     });

@@ -32,14 +32,14 @@ describe.each(PROGRAMS)('$name', (program) => {
     const props = { engine, profile: Profile.DURABLE, ioThreads: 2, resources: { redis: { cpu: '2' } } };
     const { rehearsal, master } = await healthyRehearsal(props, { searchPath });
     expect(await rehearsal.view.redis(master, 'CONFIG', 'GET', 'io-threads')).toEqual(['io-threads', '2']);
-    const writer = rehearsal.writer({ confirm: true });
+    const writer = rehearsal.writer();
     await acknowledged(rehearsal, writer, 100);
     await rehearsal.deletePod(master);
     rehearsal.start([master]);
     rehearsal.killServer(await rehearsal.healthy());
     await rehearsal.healthy();
     await acknowledged(rehearsal, writer, 100);
-    expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
+    expect(await writer.report()).toMatchObject({ lost: 0 });
   }, 180_000);
 
   it('imports a master into a cluster of three, with the TTLs', async () => {

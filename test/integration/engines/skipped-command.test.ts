@@ -4,6 +4,7 @@ import { KUBELET_BACKOFF_MS } from '../../../src/cli/rehearse/container.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { Finding } from '../../../src/cli/status/evaluation.js';
 import { Engine, Persistence, Profile, type RedisSentinelProps } from '../../../src/index.js';
+import { orSkipped } from '../../support/or-skipped.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
 import { restarts, timesLogged } from '../topology/support/agent.js';
 import { acknowledged, switchOver } from '../topology/support/master-terms.js';
@@ -68,26 +69,28 @@ it.for<[string, RedisSentinelProps]>([
   },
 );
 
-it.for(PROGRAMS.filter((program) => engineOf(program).isAtLeast('7.4')))(
-  'a rejected command puts no keys or values into the logs or the status: $name',
-  async (program) => {
-    const options = { searchPath: searchPathOf(program) };
-    const { rehearsal, master } = await healthyRehearsal({ engine: engineOf(program) }, options);
-    const { addressOf, agentPort } = rehearsal.endpoints;
-    await rehearsal.view.redis(master, 'SET', 'private-key', 'private-value');
-    await sendRejected(rehearsal, master, 'private-name');
-    await untilReported(rehearsal, 'RENAME');
-    for (const pod of rehearsal.servers.filter((one) => one !== master)) {
-      // The runbook finds the error by this word.
-      await expect.poll(() => rehearsal.log(pod, 'redis'), SOON).toMatch(/CRITICAL.*no such key.*'rename'/);
-      for (const name of ['redis', 'sentinel', 'agent']) expect(rehearsal.log(pod, name)).not.toContain('private-');
-      for (const path of ['status', 'metrics']) {
-        const response = await fetch(`http://${addressOf(pod)}:${agentPort}/${path}`);
-        expect(await response.text()).not.toContain('private-');
-      }
+it.for(
+  orSkipped(
+    PROGRAMS.filter((program) => engineOf(program).isAtLeast('7.4')),
+    'Redis 7.4 or Valkey',
+  ),
+)('a rejected command puts no keys or values into the logs or the status: $name', async (program) => {
+  const options = { searchPath: searchPathOf(program) };
+  const { rehearsal, master } = await healthyRehearsal({ engine: engineOf(program) }, options);
+  const { addressOf, agentPort } = rehearsal.endpoints;
+  await rehearsal.view.redis(master, 'SET', 'private-key', 'private-value');
+  await sendRejected(rehearsal, master, 'private-name');
+  await untilReported(rehearsal, 'RENAME');
+  for (const pod of rehearsal.servers.filter((one) => one !== master)) {
+    // The runbook finds the error by this word.
+    await expect.poll(() => rehearsal.log(pod, 'redis'), SOON).toMatch(/CRITICAL.*no such key.*'rename'/);
+    for (const name of ['redis', 'sentinel', 'agent']) expect(rehearsal.log(pod, name)).not.toContain('private-');
+    for (const path of ['status', 'metrics']) {
+      const response = await fetch(`http://${addressOf(pod)}:${agentPort}/${path}`);
+      expect(await response.text()).not.toContain('private-');
     }
-  },
-);
+  }
+});
 
 it.for(PERSISTENCE)(
   'only one replica is repaired, once the command is no longer sent: %s',

@@ -2,6 +2,7 @@
 // has waited for one.
 
 import { describe, expect, it } from 'vitest';
+import { orSkipped } from '../../support/or-skipped.js';
 import { type PlainServer, RELAYED_PROGRAMS } from '../mover/support/plain-server.js';
 import { PEER_A, relayTo, replicaOf, server, until } from './relayed-servers.js';
 
@@ -26,7 +27,12 @@ const CHANGES: Record<string, (master: PlainServer) => Promise<unknown>> = {
   },
 };
 
-describe.for(RELAYED_PROGRAMS.filter(({ name }) => !name.startsWith('redis 7.0')))('a read on $name', (program) => {
+describe.for(
+  orSkipped(
+    RELAYED_PROGRAMS.filter(({ name }) => !name.startsWith('redis 7.0')),
+    'an engine with WAITAOF',
+  ),
+)('a read on $name', (program) => {
   it.for(Object.entries(CHANGES))('waits for an fsync only after %s', async ([, change]) => {
     const master = await server(program, { config: ['--enable-debug-command', 'yes', '--hz', '100'] });
     const replica = await replicaOf(master, PEER_A);

@@ -66,7 +66,7 @@ test('a topology migrates out across a failover and back', {
   timeout: 180_000,
 }, async () => {
   const [target, { rehearsal, master: first }] = await Promise.all([server(), healthyRehearsal(WITH_MOVER_USER)]);
-  const writer = rehearsal.writer({ perSecond: 100, confirm: true });
+  const writer = rehearsal.writer({ perSecond: 100 });
   const migration = await new RunningMover(rehearsal, target, 'to').until('following');
   rehearsal.killServer(first);
   const master = await rehearsal.masterOtherThan(first);
@@ -78,9 +78,9 @@ test('a topology migrates out across a failover and back', {
   await target.ask('SET', 'later', 'here');
   await expect.poll(() => rehearsal.view.redis(master, 'GET', 'later'), SOON).toBe('here');
   await migration.cutOver('source');
-  const { lostConfirmed, acknowledged } = await writer.report();
+  const { lost, acknowledged } = await writer.report();
   expect(acknowledged).toBeGreaterThan(50);
-  expect(lostConfirmed).toBe(0);
+  expect(lost).toBe(0);
 });
 
 test('a migration out resumes from a replica that was behind the copy at a failover', {

@@ -1,4 +1,5 @@
 // @module-tag long
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
@@ -7,6 +8,7 @@ import { startOutbound } from '../../../src/programs/mover/sync/outbound.js';
 import { Task } from '../../../src/programs/runtime/task.js';
 import { differences } from '../../support/compare-servers.js';
 import { freePort } from '../../support/free-port.js';
+import { orSkipped } from '../../support/or-skipped.js';
 import { Application } from './support/application.js';
 import { fillWithAll } from './support/contents.js';
 import { Link } from './support/link.js';
@@ -98,19 +100,22 @@ test('writes that arrive after their key has expired on the target still give th
   await expectSame(source, target);
 });
 
-test.each(WITH_FIELD_TTLS)('a hash field whose TTL is removed late survives on $name', async (program) => {
-  const [source, target] = await Promise.all([server(program), server(program)]);
-  const link = await Link.to(source);
-  const { caughtUp } = await copy(link, target);
-  await source.lua("r('HSET', 'hash', 'a', 1, 'b', 2, 'c', 3) r('HPEXPIRE', 'hash', 2000, 'FIELDS', 2, 'a', 'b')");
-  const lag = link.hold(2500);
-  await source.lua(
-    "r('HINCRBY', 'hash', 'a', 1) r('HEXPIRE', 'hash', 3600, 'FIELDS', 1, 'a') r('HPERSIST', 'hash', 'FIELDS', 1, 'b')",
-  );
-  await lag;
-  await caughtUp();
-  await expectSame(source, target);
-});
+test.each(orSkipped(WITH_FIELD_TTLS, 'Redis 8 or Valkey 9'))(
+  'a hash field whose TTL is removed late survives on $name',
+  async (program) => {
+    const [source, target] = await Promise.all([server(program), server(program)]);
+    const link = await Link.to(source);
+    const { caughtUp } = await copy(link, target);
+    await source.lua("r('HSET', 'hash', 'a', 1, 'b', 2, 'c', 3) r('HPEXPIRE', 'hash', 2000, 'FIELDS', 2, 'a', 'b')");
+    const lag = link.hold(2500);
+    await source.lua(
+      "r('HINCRBY', 'hash', 'a', 1) r('HEXPIRE', 'hash', 3600, 'FIELDS', 1, 'a') r('HPERSIST', 'hash', 'FIELDS', 1, 'b')",
+    );
+    await lag;
+    await caughtUp();
+    await expectSame(source, target);
+  },
+);
 
 test('a command that the target does not know costs a copy of its keys', async () => {
   const [source, target] = await Promise.all([server(), server(PROGRAMS[0], ['--rename-command', 'LMOVE', ''])]);

@@ -1,9 +1,11 @@
 // @module-tag long
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { findBackup } from '../../../src/programs/backup/find.js';
 import { queryInfo } from '../../../src/redis/client.js';
 import { differencesBetween, readContents } from '../../support/compare-servers.js';
+import { orSkipped } from '../../support/or-skipped.js';
 import { Workload, type WorkloadOptions } from '../../support/workload.js';
 import { pastSecond, replicated, startArchive, until } from '../backup/archive-support.js';
 import { hasRclone } from '../backup/real-store.js';
@@ -75,7 +77,9 @@ describe.skipIf(!hasRclone)('a point-in-time restore of a random workload equals
     if (refusing.length > 0) await expectSameAsReplica(from, refusing, 15_000, { seed: 2, omits: 'HINCRBYFLOAT' });
   });
 
-  it.for(WITH_FIELD_TTLS)('with field TTLs, from $name on every engine that has them', long, (from) =>
-    expectSameAsReplica(from, WITH_FIELD_TTLS, 15_000, { seed: 3, fieldTtls: true }),
+  it.for(orSkipped(WITH_FIELD_TTLS, 'Redis 8 or Valkey 9'))(
+    'with field TTLs, from $name on every engine that has them',
+    long,
+    (from) => expectSameAsReplica(from, WITH_FIELD_TTLS, 15_000, { seed: 3, fieldTtls: true }),
   );
 });

@@ -8,7 +8,7 @@ import { healthyRehearsal } from './support/rehearsed.js';
 it('the topology keeps running while the agents are down, and restarted agents resume their work', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const epoch = await epochOf(rehearsal, master);
-  const writer = rehearsal.writer({ confirm: true });
+  const writer = rehearsal.writer();
   await acknowledged(rehearsal, writer, 100);
   await Promise.all(rehearsal.servers.map((pod) => rehearsal.container(pod, 'agent').terminate(0)));
   await acknowledged(rehearsal, writer, 500);
@@ -25,12 +25,12 @@ it('the topology keeps running while the agents are down, and restarted agents r
   await untilLogged(rehearsal, 'reason=server-exited oldMaster=', [master]);
   expect(timesLogged(rehearsal, master, 'reason=server-exited oldMaster=')).toBe(1);
   await acknowledged(rehearsal, writer, 100);
-  expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
+  expect(await writer.report()).toMatchObject({ lost: 0 });
 });
 
 it('the other agents replace a killed master whose agent is down or hung, and no confirmed write is lost', async () => {
   const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.DURABLE });
-  const writer = rehearsal.writer({ confirm: true });
+  const writer = rehearsal.writer();
   await acknowledged(rehearsal, writer, 100);
   await rehearsal.container(first, 'agent').terminate(0);
   rehearsal.killServer(first);
@@ -47,7 +47,7 @@ it('the other agents replace a killed master whose agent is down or hung, and no
   await acknowledged(rehearsal, writer, 100);
   rehearsal.signalAgent(second, 'SIGCONT');
   expect(await rehearsal.healthy()).toBe(third);
-  expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
+  expect(await writer.report()).toMatchObject({ lost: 0 });
   expect(masterTerms(writer.acks)).toEqual([first, second, third]);
   await untilLogged(rehearsal, 'start-replica', [first, second]);
 });

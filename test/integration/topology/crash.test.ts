@@ -11,7 +11,7 @@ it('fails over immediately after a kill and switches over before a planned stop,
   tags: 'quick',
 }, async () => {
   const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.DURABLE }, { shell: 'busybox' });
-  const writer = rehearsal.writer({ perSecond: 0, confirm: true });
+  const writer = rehearsal.writer({ perSecond: 0 });
   await acknowledged(rehearsal, writer, 500);
   const epoch = await epochOf(rehearsal, first);
 
@@ -34,10 +34,7 @@ it('fails over immediately after a kill and switches over before a planned stop,
   expect(Number(paused)).toBeLessThan(3000);
 
   await acknowledged(rehearsal, writer, 500);
-  const report = await writer.report();
-  expect(report).toMatchObject({ lostConfirmed: 0 });
-  // The switchover must not lose any write, even an unconfirmed one.
-  expect(report.lostWrites.filter(({ server }) => server === second)).toEqual([]);
+  expect(await writer.report()).toMatchObject({ lost: 0 });
   expect(masterTerms(writer.acks)).toEqual([first, second, third]);
 });
 

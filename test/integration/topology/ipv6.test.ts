@@ -61,13 +61,14 @@ async function addLocalAddresses(rehearsal: Rehearsal): Promise<void> {
 const TOPOLOGIES: Record<string, RedisSentinelProps> = {
   async: { profile: Profile.ASYNC },
   durable: { profile: Profile.DURABLE },
-  ...(hasOpenssl() && { 'durable with TLS': { profile: Profile.DURABLE, tls: Tls.fromSecret() } }),
+  'durable with TLS': { profile: Profile.DURABLE, tls: Tls.fromSecret() },
 };
 
-it.skipIf(!canAddAddresses).each(Object.entries(TOPOLOGIES))(
+it.skipIf(!canAddAddresses).for(Object.entries(TOPOLOGIES))(
   'on IPv6, %s replaces a crashed master, and passes the verification with a switchover',
   { timeout: 150_000 },
-  async (_, props) => {
+  async ([, props], { skip }) => {
+    skip(props.tls !== undefined && !hasOpenssl(), 'openssl is missing');
     const verification = { drill: Drill.switchover() };
     const rehearsal = await rehearsed({ ...props, verification }, { addresses: ipv6Block() });
     await addLocalAddresses(rehearsal);

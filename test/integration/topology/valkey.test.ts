@@ -13,7 +13,7 @@ it.skipIf(!found)(
   { tags: 'quick' },
   async () => {
     const { rehearsal, master } = await healthyRehearsal({ engine: Engine.valkey(), profile: Profile.DURABLE });
-    const writer = rehearsal.writer({ confirm: true });
+    const writer = rehearsal.writer();
     await acknowledged(rehearsal, writer, 200);
     rehearsal.killServer(master);
     await rehearsal.masterOtherThan(master);
@@ -22,7 +22,7 @@ it.skipIf(!found)(
     expect(await rehearsal.healthy()).not.toBe(second);
     await untilLogged(rehearsal, 'switchover-completed', [second]);
     expect(timesLogged(rehearsal, second, 'switchover-completed')).toBe(1);
-    expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
+    expect(await writer.report()).toMatchObject({ lost: 0 });
     expect(await rehearsal.verify()).toMatchObject({ code: 0 });
   },
 );

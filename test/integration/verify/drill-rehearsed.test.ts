@@ -122,7 +122,7 @@ test('an observed crash of the master is measured, and loses no confirmed write'
   rehearsal.killServer(master);
   const { code, output, figures } = await verification;
   expect(code, output).toBe(0);
-  expect(figures).toMatchObject({ lostConfirmed: 0, pausedMs: null });
+  expect(figures).toMatchObject({ lost: 0, pausedMs: null });
   // The outage must be longer than the normal interval between two writes.
   expect(figures?.outageMs).toBeGreaterThan(15);
 });

@@ -115,13 +115,10 @@ describe('the fault catalogue', () => {
     expect(new Set(CATALOGUE.flatMap((fault) => fault.promises(facts)?.lost ?? []))).toEqual(new Set(['none']));
   });
 
-  it.each(['async', 'cache'] as const)(
-    'guarantees in the %s profile that confirmed writes survive',
-    (profile) => {
-      const facts = factsOf(topologyOf(profile, 'valkey'), profile);
-      for (const fault of CATALOGUE) expect(fault.promises(facts)?.lostConfirmed ?? 'none').toBe('none');
-    },
-  );
+  it.each(['async', 'cache'] as const)('guarantees in the %s profile that confirmed writes survive', (profile) => {
+    const facts = factsOf(topologyOf(profile, 'valkey'), profile);
+    for (const fault of CATALOGUE) expect(fault.promises(facts)?.lostConfirmed ?? 'none').toBe('none');
+  });
 
   it('guarantees in the durable profile that no fault loses a write or causes a stale read', () => {
     const facts = factsOf(topologyOf('durable', 'redis'), 'durable');

@@ -1,9 +1,10 @@
+import assert from 'node:assert/strict';
 import { check, lostBy, type Report } from '../../../support/load/checker.js';
 import type { HistoryEntry } from '../../../support/load/history.js';
 import type { FaultWindow } from '../../../support/load/outages.js';
 import type { Deployment } from './deployment.js';
 import { hasTime, nodeFault } from './environment.js';
-import { record } from './figures.js';
+import { median, record } from './figures.js';
 import { Load, type LoadProps, WRITERS } from './load.js';
 import { NodeAgents } from './node-agents.js';
 import type { Pod } from './objects.js';
@@ -117,7 +118,7 @@ export interface SeriesProps {
    * @default 1
    */
   readonly times?: number;
-  /** The outage limit to show in the results, in milliseconds. */
+  /** The limit of the median outage, in milliseconds. */
   readonly limit?: number;
   /**
    * How long the topology may take to become healthy after each fault, in seconds.
@@ -154,7 +155,8 @@ export async function underLoad(deployment: Deployment, fault: MasterFault, prop
   const { times = 1, patience: timeoutMs = 120 } = props;
   let { master } = await deployment.healthy(60);
   const masters = [master];
-  const load = await Load.start(deployment.client, fault.name.replaceAll(' ', '-'), props.load);
+  const wait = deployment.manifest.isDurable ? 0 : 1;
+  const load = await Load.start(deployment.client, fault.name.replaceAll(' ', '-'), { wait, ...props.load });
   const windows: FaultWindow[] = [];
   try {
     for (let i = 1; i <= times; i++) {
@@ -180,7 +182,7 @@ export async function underLoad(deployment: Deployment, fault: MasterFault, prop
   return { report, lostEach, masters, history };
 }
 
-/** Records the results of a series of faults. */
+/** Records the results of a series of faults. Then checks that writes were acknowledged, and the limit. */
 export async function recordSeries(
   deployment: Deployment,
   fault: Pick<MasterFault, 'name'>,
@@ -202,4 +204,7 @@ export async function recordSeries(
     lostEach,
     lostConfirmed: report.lostConfirmed.length,
   });
+  assert.notEqual(report.acknowledged, 0, 'no write was acknowledged');
+  const outage = median(report.outages.map(({ ms }) => ms));
+  if (limit) assert.ok(outage <= limit, `${fault.name}: writes stopped for ${outage} ms, but the limit is ${limit} ms`);
 }

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
+import { summaryIn } from '../../../../src/cli/shared/target.js';
 import { manifests } from './environment.js';
 import { type Container, containersOf, type Job, type KubeObject, type PodSpec, type StatefulSet } from './objects.js';
 
@@ -93,6 +94,10 @@ export class RenderedTopology {
 
   get downAfter(): number {
     return Number(this.setting('DOWN_AFTER_MS'));
+  }
+
+  get isDurable(): boolean {
+    return summaryIn(this.servers)?.topology.profile === 'durable';
   }
 
   get image(): string {

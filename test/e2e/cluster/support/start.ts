@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type { Deployment } from './deployment.js';
 import { within } from './environment.js';
 import { record } from './figures.js';
@@ -8,20 +9,11 @@ import type { KubeObject } from './objects.js';
  */
 export const START_LIMIT = within(25);
 
-export interface StartTimes {
-  readonly podsReady: number;
-  readonly verified: number;
-}
-
 /**
- * Applies a topology and records its startup times.
+ * Applies a topology, records its startup times, and checks them against the limit.
  * @param order objects to apply one by one, instead of all at once
  */
-export async function startTimed(
-  deployment: Deployment,
-  how: string,
-  order?: readonly KubeObject[],
-): Promise<StartTimes> {
+export async function startTimed(deployment: Deployment, how: string, order?: readonly KubeObject[]): Promise<void> {
   const began = Date.now();
   const seconds = () => (Date.now() - began) / 1000;
   if (order) for (const object of order) await deployment.apply([object]);
@@ -32,5 +24,6 @@ export async function startTimed(
     deployment.verified(120).then(seconds),
   ]);
   record({ kind: 'start', topology: deployment.manifest.name, how, podsReady, verified, limit: START_LIMIT });
-  return { podsReady, verified };
+  const took = Math.max(podsReady, verified);
+  assert.ok(took <= START_LIMIT, `the start took ${took} s, but the limit is ${START_LIMIT} s`);
 }

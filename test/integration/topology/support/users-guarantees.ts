@@ -56,7 +56,7 @@ export function permissions(engine: Engine, skip = false): void {
       rehearsal.signalAgent(third, 'SIGCONT');
       rehearsal.killServer(third, 'SIGCONT');
       await rehearsal.healthy();
-      expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
+      expect(await writer.report()).toMatchObject({ lost: 0 });
       const verified = await rehearsal.verify();
       expect(verified?.code, verified?.output).toBe(0);
       // A Sentinel starts its own failover if it notices the hang first. `durable` denies that (rule 1 of the protocol).
