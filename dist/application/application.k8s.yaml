@@ -696,9 +696,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-be58ecca
-      ConfigMap/application-agent-74ca8d94
-      ConfigMap/application-agent-e5d07751
+      ConfigMap/application-agent-8971eadc
+      ConfigMap/application-agent-b9e06c82
+      ConfigMap/application-agent-c36bdcc3
       ConfigMap/application-config-2634f80a
       ConfigMap/application-gateway-c6090d9e
       ConfigMap/application-internal-auth-8e729965
@@ -1169,11 +1169,11 @@ spec:
               - configMap:
                   name: application-config-2634f80a
               - configMap:
-                  name: application-agent-be58ecca
+                  name: application-agent-8971eadc
               - configMap:
-                  name: application-agent-74ca8d94
+                  name: application-agent-b9e06c82
               - configMap:
-                  name: application-agent-e5d07751
+                  name: application-agent-c36bdcc3
               - configMap:
                   name: application-gateway-c6090d9e
         - name: internal-auth

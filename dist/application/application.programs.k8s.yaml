@@ -12,109 +12,109 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application-agent-be58ecca
+  name: application-agent-8971eadc
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program f71ab316, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 402d56b7, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 3 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var Zw=require("node:fs");var xs=require("node:fs"),Yl=require("node:path");var hu={proposed:[]};function T(t){return Math.floor(t/2)+1}function Re(t,e){return t.filter(n=>n<e).length>=T(e)}function On(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    "use strict";var eb=require("node:fs");var Os=require("node:fs"),Yl=require("node:path");var hu={proposed:[]};function T(t){return Math.floor(t/2)+1}function Re(t,e){return t.filter(n=>n<e).length>=T(e)}function On(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
-    return{settled:n,proposed:r}}function mr(t){let{settled:e,proposed:n}=On(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var nb=1e3,j=1500,me=5e3,hr=1e3;function D(t,e,n){let r=[];for(let[u,p]of t.sentinels){let f=u===n?void 0:_(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(u=>u.epoch)),o=r.filter(u=>u.epoch===s),
+    return{settled:n,proposed:r}}function yr(t){let{settled:e,proposed:n}=On(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var rb=1e3,j=1500,me=5e3,gr=1e3;function D(t,e,n){let r=[];for(let[u,p]of t.sentinels){let f=u===n?void 0:_(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(u=>u.epoch)),o=r.filter(u=>u.epoch===s),
     i=o.filter(u=>!u.failoverInProgress),[a,...d]=i.length>0?i:o,c=d.every(u=>u.master===a?.master)?a?.master:void 0,l=o.filter(u=>u.master===c).length;return{answered:r.
-    length,epoch:s,votes:l,master:c,failoverInProgress:r.some(u=>u.failoverInProgress)}}function _(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Ls(t,e){let n=[
+    length,epoch:s,votes:l,master:c,failoverInProgress:r.some(u=>u.failoverInProgress)}}function _(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Fs(t,e){let n=[
     ...t.sentinels.values()].flatMap(s=>_(s,e)??[]),r=s=>n.some(({master:o,monitored:i=o,subjectivelyDown:a})=>i===s&&a);return n.some(({elected:s,master:o,monitored:i=o})=>s&&
-    !(o!==i&&r(o)))}function P(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var rb=2e3;function en(t){return t.linkUp&&t.heardMs<rb}function Z(t,e,n=nb){
+    !(o!==i&&r(o)))}function P(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var sb=2e3;function en(t){return t.linkUp&&t.heardMs<sb}function Z(t,e,n=rb){
     return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function rt(t){return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact===
     "busy"}function $(t){return t.servers.get(t.plan.me)}function tn({role:t,master:e},n){return t==="replica"&&e===n}function De(t){return $(t)?.infoAt??Number.NEGATIVE_INFINITY}
     function E(t){return t.server.state==="running"?P($(t),t.server.since):void 0}function yu(t){return $(t)?.contact==="refused"}function Ge(t){return t.plan.servers.
     filter(e=>e!==t.plan.me)}function kn({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.contact===s);return i.length>0?`; ${o} ${i.join(
     " ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${T(t.sentinels.length)} are required`+r("denied","a changed password takes up to two minut\
-    es to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents connections to")}var Ds=25,sb=13e3;function Pn({now:t,
-    busySince:e}){return e!==void 0&&t-e<sb}function gu(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-me,n??t.server.since),o=De(
+    es to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents connections to")}var js=25,ob=13e3;function Pn({now:t,
+    busySince:e}){return e!==void 0&&t-e<ob}function gu(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-me,n??t.server.since),o=De(
     t)>=s?E(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=D(t,s);return i===t.plan.me&&a>=T(t.plan.sentinels.length)}var Wu=require("node:path");var Su="relay.json",vu="term";var wu="redis.sock",bu="/drain",Ru="/clients",Eu="/heartbeat";var Au=require("node:crypto"),Te=require("node:fs"),st=384;function q(t,e){let n=`${t}.new`;(0,Te.writeFileSync)(n,e,{mode:st}),(0,Te.renameSync)(n,t)}function I(t){
     try{return(0,Te.readFileSync)(t,"utf8")}catch{return}}function H(t){(0,Te.rmSync)(t,{force:!0})}function nn(t,e){(0,Te.writeFileSync)(t,e,{mode:st})}function In(t,e){
-    let n=`${t}.${(0,Au.randomUUID)()}`;nn(n,e);try{return(0,Te.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{H(n)}}function yr(t){let e=(0,Te.statSync)(
-    t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}function gr(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
-    !t.mayHaveLostWrites?!ob(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:xu(t.file,e.file)}function xu(t,e){let n=t.epoch===
-    e.epoch&&t.offset===e.offset;return rn(t,e)>=0&&(n||!e.hasGap)}function ob({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
+    let n=`${t}.${(0,Au.randomUUID)()}`;nn(n,e);try{return(0,Te.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{H(n)}}function Sr(t){let e=(0,Te.statSync)(
+    t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}function vr(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
+    !t.mayHaveLostWrites?!ib(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:xu(t.file,e.file)}function xu(t,e){let n=t.epoch===
+    e.epoch&&t.offset===e.offset;return rn(t,e)>=0&&(n||!e.hasGap)}function ib({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
     offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function Mu(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
-    t}function Ou(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&gr(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
-    xu(r,o.file))}function Fs(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:!(e.wasMaster&&e.file&&t.epoch>0&&t.maxEpoch>e.maxEpoch)&&
+    t}function Ou(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&vr(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
+    xu(r,o.file))}function $s(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:!(e.wasMaster&&e.file&&t.epoch>0&&t.maxEpoch>e.maxEpoch)&&
     (t.epoch!==e.epoch||t.wasMaster!==e.wasMaster)?!1:e.file?t.file!==void 0&&rn(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function rn(t,e){return t.
-    epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var ib=3;function $s({term:t,position:e}){if(e.epoch===0)return[];let n=Iu(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,ib)}function ku({
-    term:t,position:e},n,r){let s=[e,...r].find(o=>o.wasMaster&&o.stream&&o.epoch===n-1);return t.isWritable&&t.epoch===s?.epoch&&gr(e,s)?Pu(t):void 0}function Ws(t,e){
-    let{term:n,position:r,neededOffset:s=1/0}=t;if(!ab(n,e))return!1;if(e.epoch===n.epoch)return ub(n,e);if((e.forcedIn??0)>n.epoch)return!1;let o=Iu(r,r.maxEpoch),
-    i=e.ancestry?.find(({epoch:d})=>d===o.epoch),a=db(t,o,e);return i?cb(t,i)?!1:a&&o.offset===void 0||i.isLive&&Number(i.offset)>=s?!0:!a&&lb(t,i)?!1:pb(i,o):a}function ab(t,e){
-    let n=t.lineage!==void 0&&e.lineage!==void 0&&t.lineage!==e.lineage;return t.master!==void 0&&!n}function db({term:t,position:e,isSealed:n},r,s){let o=!e.wasMaster||
-    n===!0,i=r.epoch===t.epoch;return o&&i&&t.epoch<s.epoch&&s.origin===Pu(t)}function cb({streamId:t},e){return!!t&&!!e.stream&&e.stream!==js(t)}function lb({position:t,
-    seenOffset:e=0},n){let r=n.isLive===!0&&!n.isWhole;return!t.wasMaster&&r&&e>Number(n.offset)}function Us({ancestry:t=[]},e){return t.find(({stream:n})=>n===js(e))?.
-    offset??1/0}function ub(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??t.id)}function Pu({origin:t,epoch:e,id:n,master:r}){return t??`${e}/${n??r}`}function pb(t,e){
+    epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var ab=3;function Us({term:t,position:e}){if(e.epoch===0)return[];let n=Iu(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,ab)}function ku({
+    term:t,position:e},n,r){let s=[e,...r].find(o=>o.wasMaster&&o.stream&&o.epoch===n-1);return t.isWritable&&t.epoch===s?.epoch&&vr(e,s)?Pu(t):void 0}function Bs(t,e){
+    let{term:n,position:r,neededOffset:s=1/0}=t;if(!db(n,e))return!1;if(e.epoch===n.epoch)return pb(n,e);if((e.forcedIn??0)>n.epoch)return!1;let o=Iu(r,r.maxEpoch),
+    i=e.ancestry?.find(({epoch:d})=>d===o.epoch),a=cb(t,o,e);return i?lb(t,i)?!1:a&&o.offset===void 0||i.isLive&&Number(i.offset)>=s?!0:!a&&ub(t,i)?!1:fb(i,o):a}function db(t,e){
+    let n=t.lineage!==void 0&&e.lineage!==void 0&&t.lineage!==e.lineage;return t.master!==void 0&&!n}function cb({term:t,position:e,isSealed:n},r,s){let o=!e.wasMaster||
+    n===!0,i=r.epoch===t.epoch;return o&&i&&t.epoch<s.epoch&&s.origin===Pu(t)}function lb({streamId:t},e){return!!t&&!!e.stream&&e.stream!==Ws(t)}function ub({position:t,
+    seenOffset:e=0},n){let r=n.isLive===!0&&!n.isWhole;return!t.wasMaster&&r&&e>Number(n.offset)}function Hs({ancestry:t=[]},e){return t.find(({stream:n})=>n===Ws(e))?.
+    offset??1/0}function pb(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??t.id)}function Pu({origin:t,epoch:e,id:n,master:r}){return t??`${e}/${n??r}`}function fb(t,e){
     if(t.isWhole&&t.isLive)return!(e.isLive&&e.offset)||e.stream===t.stream;if(t.isLive&&e.isLive)return Number(t.offset)>=Number(e.offset);if(t.mark&&e.mark){let[[
     n,r],[s,o]]=[t.mark,e.mark];return n===s?t.isWhole===!0||r>=o:n>s}return t.stream&&e.stream&&t.stream!==e.stream?!1:t.isWhole===!0||(t.offset??-1)>=(e.offset??1/0)}
     function Iu(t,e){let{epoch:n,maxEpoch:r,stream:s,file:o,received:i,wasMaster:a,mayHaveLostWrites:d,repair:c,estimate:l}=t,u=a&&!d&&!c||void 0,p=o&&[o.offset,o.bytes];
-    if(s){let f={epoch:n,offset:s.offset,stream:js(s.id),isLive:!0,isWhole:u};return o?.epoch===n?{...f,mark:p}:f}return i?{epoch:i.epoch,offset:i.offset,stream:js(
-    i.id)}:o?{epoch:o.epoch,offset:o.offset+o.bytes,mark:p,...o.epoch===n&&{isWhole:u}}:l!==void 0&&!c?{epoch:r,offset:l}:{epoch:e,isWhole:u}}function js(t){return t.
+    if(s){let f={epoch:n,offset:s.offset,stream:Ws(s.id),isLive:!0,isWhole:u};return o?.epoch===n?{...f,mark:p}:f}return i?{epoch:i.epoch,offset:i.offset,stream:Ws(
+    i.id)}:o?{epoch:o.epoch,offset:o.offset+o.bytes,mark:p,...o.epoch===n&&{isWhole:u}}:l!==void 0&&!c?{epoch:r,offset:l}:{epoch:e,isWhole:u}}function Ws(t){return t.
     slice(0,8)}function Ye({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i,isSnapshot:a}=n,
     d=t.master===e&&!n.isOutdated,c=n.confirmsFromDisk&&t.master!==e&&!n.isUnreadable,l=n.isOutdated&&!c||!n.isSynced||o==="shortened",{epoch:u=1/0}=n.received??{},
     p=u<=r&&u>=(s?.epoch??0)&&!(d&&t.isWritable),f={maxEpoch:r,file:s,mayHaveLostWrites:l,repair:o,estimate:i,isSnapshot:a,...p&&{received:n.received}};return n.isUnreadable?
     {...f,epoch:0,isUnreadable:!0,mayHaveLostWrites:l||d}:d&&(o!=="shortened"||s?.epoch===t.epoch)?{...f,epoch:t.epoch,wasMaster:!0}:{...f,epoch:s?Math.min(s.epoch,
-    r):1}}function Bs({replicationId:t,streamOffset:e}){return e===void 0?"":t}function sn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,
+    r):1}}function Vs({replicationId:t,streamOffset:e}){return e===void 0?"":t}function sn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,
     maxEpoch:r.epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e||r.isWritable&&o<r.startOffset?
     void 0:i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===
     e)return{...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.
-    offset?i:a.position}var Ke={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Tn(t){return 9e14+Math.floor(t)}function Sr(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function hd(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Tu({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
-    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:On([t.membership,{proposed:n}])}}function vr({record:t,ballot:e}){return Sr(t.promised,e)}function _u({
+    offset?i:a.position}var Ke={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Tn(t){return 9e14+Math.floor(t)}function wr(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function hd(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Tu({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
+    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:On([t.membership,{proposed:n}])}}function br({record:t,ballot:e}){return wr(t.promised,e)}function _u({
     ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
     follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function Nu({promised:t,term:e}){return t.epoch===e.epoch&&
-    e.master!==void 0?`${e.epoch}/${e.id}/${e.master}`:void 0}function Hs(t,e){return e.filter(n=>n.position!==void 0&&Sr(n.ballot,t))}function _n(t,e){if(!t.ballot.
-    sizes.includes(t.size))return!1;let n=mr(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===d),s=e.map(({position:d})=>d),o=s.some(({
-    repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&Ou(t.position,s))return!0;let i=d=>r?d:Mu(d),a=e.filter(({position:d})=>gr(i(t.position),i(d))).map(({ordinal:d})=>d);
+    e.master!==void 0?`${e.epoch}/${e.id}/${e.master}`:void 0}function qs(t,e){return e.filter(n=>n.position!==void 0&&wr(n.ballot,t))}function _n(t,e){if(!t.ballot.
+    sizes.includes(t.size))return!1;let n=yr(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===d),s=e.map(({position:d})=>d),o=s.some(({
+    repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&Ou(t.position,s))return!0;let i=d=>r?d:Mu(d),a=e.filter(({position:d})=>vr(i(t.position),i(d))).map(({ordinal:d})=>d);
     return n.every(d=>Re(a,d))}function on({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}function Cu(t,e,n){let{ordinal:r,size:s,
-    record:o,ballot:i,choice:a,peers:d}=t;if(!a||!on(t)||!Fs(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,isWritable:l,coordinator:u}=i,p=o.term.lineage??
-    Sd(d)??u,f=a.isForced||fb(t,a)?c:o.term.forcedIn,m={epoch:c,id:u,master:r,isWritable:l,startOffset:e.info.streamOffset??0,lineage:p,forcedIn:f},y={term:o.term,position:e.
-    position},S=Hs(i,d).map(({position:b})=>b),w=ku(y,c,S),A=Lu(t,e,{...m,origin:w,ancestry:$s(y)});return A&&a.isForced?{...A,membership:{settled:{size:s,epoch:c},
-    proposed:[]}}:A}function fb({ordinal:t,record:e,ballot:n,peers:r},{position:s}){let{master:o,isWritable:i}=e.term;if(n.isWritable||!i||o===void 0)return!1;let a=r.
+    record:o,ballot:i,choice:a,peers:d}=t;if(!a||!on(t)||!$s(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,isWritable:l,coordinator:u}=i,p=o.term.lineage??
+    Sd(d)??u,f=a.isForced||mb(t,a)?c:o.term.forcedIn,m={epoch:c,id:u,master:r,isWritable:l,startOffset:e.info.streamOffset??0,lineage:p,forcedIn:f},y={term:o.term,position:e.
+    position},S=qs(i,d).map(({position:b})=>b),w=ku(y,c,S),A=Lu(t,e,{...m,origin:w,ancestry:Us(y)});return A&&a.isForced?{...A,membership:{settled:{size:s,epoch:c},
+    proposed:[]}}:A}function mb({ordinal:t,record:e,ballot:n,peers:r},{position:s}){let{master:o,isWritable:i}=e.term;if(n.isWritable||!i||o===void 0)return!1;let a=r.
     some(d=>d.ordinal===o&&d.ballot.epoch===n.epoch);return s.epoch===0||o!==t&&!a}function an({record:t,ballot:e,peers:n}){let r=({epoch:o,master:i})=>o===e.epoch&&
     i!==void 0;if(r(t.term))return t.term;let s=o=>o.term.master===o.ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(o.term)&&!s(o))?.term}function yd(t,e){
-    let n=an(t);return n&&n.master!==t.ordinal?Lu(t,e,n):void 0}function Lu(t,{run:e,info:n,position:r},s){if(!vr(t)||n.role!=="replica")return;let o=On([t.record,...t.
-    peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:Bs(n);return{...t.record,term:s,membership:o,joinedWith:{run:e,replicationId:i,position:r}}}
+    let n=an(t);return n&&n.master!==t.ordinal?Lu(t,e,n):void 0}function Lu(t,{run:e,info:n,position:r},s){if(!br(t)||n.role!=="replica")return;let o=On([t.record,...t.
+    peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:Vs(n);return{...t.record,term:s,membership:o,joinedWith:{run:e,replicationId:i,position:r}}}
     function Du({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.term;if(n.membership.settled?.epoch===s)return;let i=r.filter(({term:d,hasCaughtUp:c})=>c&&
     d.epoch===s),a=o===t&&Re([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:r.find(({membership:d})=>d.settled?.epoch===s)?.membership.settled;return a&&{...n,membership:On(
-    [n.membership,{settled:a,proposed:[]}])}}function Fu(t,e,n){let r=Math.max(e,...mr($u(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(
+    [n.membership,{settled:a,proposed:[]}])}}function Fu(t,e,n){let r=Math.max(e,...yr($u(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(
     o=>o!==t&&!n.some(i=>i.ordinal===o))}function ju(t,e){let n=$u(t),r=Math.max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=hd({...Ke,epoch:r},n),i=n.flatMap(
     ({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{...Ke,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,lineage:Sd(n)},membership:On(
     [{proposed:i},...n.map(({membership:a})=>a)])}}function gt({term:t},e){return e===void 0||t.lineage===void 0||t.lineage===e}function gd({term:t},e,n){let r=e.find(
     o=>o.isLeading&&!gt(o,t.lineage));if(!r)return!1;if(n==="empty"||r.size===2&&n!=="leading")return!0;let s=e.filter(o=>o.term.lineage===r.term.lineage).map(({ordinal:o})=>o);
     return Re(s,r.size)}function $u(t){let e=Sd(t);return t.filter(n=>gt(n,e))}function Sd(t){let e=({term:r})=>t.filter(s=>s.term.lineage===r.lineage).length,n=t.filter(
     ({term:r})=>r.lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.lineage}function vd(t,e){let n=(0,Wu.join)(t,vu),r=e&&Nu(e);if(!(r!==void 0&&r===I(n))){H(n);try{r!==void 0&&q(n,r)}catch{}}}function ot(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var J=class{constructor(e){this.period=e}period;doneAt=Number.
-    NEGATIVE_INFINITY;get due(){return ot(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var Uu={downAfter:Nn("DOWN_AFTER_MS",1,100),failoverTimeout:Nn("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:mb("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Nn("\
+    NEGATIVE_INFINITY;get due(){return ot(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var Uu={downAfter:Nn("DOWN_AFTER_MS",1,100),failoverTimeout:Nn("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:hb("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Nn("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:Nn("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
-    maxLag:Nn("MAX_LAG",1e3),isDurable:Vs("HOLDS_REPLIES"),syncsWrites:Vs("SYNCS_WRITES"),detectNodeLoss:Vs("DETECT_NODE_LOSS"),switchOverOnSlowDisk:Vs("SWITCH_OVER\
-    _ON_SLOW_DISK"),grace:Nn("GRACE",1e3,1)};function Nn(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function Vs(t){return{variable:t,write:e=>e?
-    "yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function mb(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Bu=Object.keys(Uu);function Hu(t){return Object.fromEntries(Bu.map(e=>[e,Uu[e].read(t)]))}function Vu(t){return Object.fromEntries(Bu.map(e=>[e,t[e]]))}var qs=8381;var qu=6380,Gs=6381;var Qu=require("node:net");var wd=require("node:net"),Yu=require("node:tls");function Ku(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(
+    maxLag:Nn("MAX_LAG",1e3),isDurable:Gs("HOLDS_REPLIES"),syncsWrites:Gs("SYNCS_WRITES"),detectNodeLoss:Gs("DETECT_NODE_LOSS"),switchOverOnSlowDisk:Gs("SWITCH_OVER\
+    _ON_SLOW_DISK"),grace:Nn("GRACE",1e3,1)};function Nn(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function Gs(t){return{variable:t,write:e=>e?
+    "yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function hb(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Bu=Object.keys(Uu);function Hu(t){return Object.fromEntries(Bu.map(e=>[e,Uu[e].read(t)]))}function Vu(t){return Object.fromEntries(Bu.map(e=>[e,t[e]]))}var Ys=8381;var qu=6380,Ks=6381;var Qu=require("node:net");var wd=require("node:net"),Yu=require("node:tls");function Ku(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(
     n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?{host:r,port:s}:void 0}function bd({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}function Xu({user:t,
-    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function zu(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var hb=1e4,
-    Gu=Buffer.allocUnsafe(64*1024);function Ys({host:t,port:e,path:n,tls:r},s){let i=s&&{buffer:Gu,callback:d=>(s?.(Gu.subarray(0,d)),!0)},a={host:t,port:e,onread:i,
-    noDelay:!0,keepAlive:!0,keepAliveInitialDelay:hb};return n!==void 0?(0,wd.connect)({path:n,onread:i}):r?(0,Yu.connect)({...a,...r}):(0,wd.connect)(a)}var yb=["E\
-    CONNRESET","ECONNABORTED","EPIPE"],gb=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Sb=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function Ju(t,e){if(t instanceof AggregateError)return vb(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"||n==="ENOENT"?{kind:"refused",message:r,
-    isNotListening:!0}:yb.includes(n)?{kind:"refused",message:r}:Sb.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function vb(t,e){let n=t.
-    map(o=>o.message).join("; "),r=t.filter(({code:o=""})=>!gb.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:
+    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function zu(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var yb=1e4,
+    Gu=Buffer.allocUnsafe(64*1024);function Xs({host:t,port:e,path:n,tls:r},s){let i=s&&{buffer:Gu,callback:d=>(s?.(Gu.subarray(0,d)),!0)},a={host:t,port:e,onread:i,
+    noDelay:!0,keepAlive:!0,keepAliveInitialDelay:yb};return n!==void 0?(0,wd.connect)({path:n,onread:i}):r?(0,Yu.connect)({...a,...r}):(0,wd.connect)(a)}var gb=["E\
+    CONNRESET","ECONNABORTED","EPIPE"],Sb=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],vb=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function Ju(t,e){if(t instanceof AggregateError)return wb(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"||n==="ENOENT"?{kind:"refused",message:r,
+    isNotListening:!0}:gb.includes(n)?{kind:"refused",message:r}:vb.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function wb(t,e){let n=t.
+    map(o=>o.message).join("; "),r=t.filter(({code:o=""})=>!Sb.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:
     {kind:"silent",afterMs:e,message:n}}var Ed=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Zu(t,e){let n=new Ad(t),r=e(n);if(n.problems.
     length>0)throw new Ed(n.problems);return r}var Ad=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
     a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
     let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
-    void 0:n}hosts(e){let n=s=>Rd(s).length>0&&Rd(s).every(wb),r=Rd(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
+    void 0:n}hosts(e){let n=s=>Rd(s).length>0&&Rd(s).every(bb),r=Rd(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
     push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Ku(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
     "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
-    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function Rd(t){return t.split(" ").filter(e=>e!=="")}function wb(t){return(0,Qu.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function ep(t){return Zu(t,bb)}function bb(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function Rd(t){return t.split(" ").filter(e=>e!=="")}function bb(t){return(0,Qu.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function ep(t){return Zu(t,Rb)}function Rb(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
     text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
     oneOf("PERSISTENT",["yes","snapshots","no"]),c=t.port("REDIS_PORT"),l=p=>t.has(p)&&t.oneOf(p,["yes","no"])==="yes",u=(p,f)=>{f.length===0||o<f.length||t.problems.
     push(`${p} must name a host for ordinal ${o}, got ${f.length} host(s): ${f.join(" ")}`)};return n&&u("SERVERS",i),r&&u("SENTINELS",a),{...Hu(t),namespace:t.text(
@@ -124,35 +124,35 @@ data:
     local:t.text("LOCAL"),servers:i,sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"pairs of a name and a\
      number, such as 'TILT-PERIOD 5000 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",imports:{isSite:l("STANDBY"),isFormerSite:t.
     optional("STANDBY")==="no",mayRestore:l("RESTORE"),mayReceive:l("RECEIVE")},memory:t.number("MEMORY_MIB",1)*2**20,internalPasswordFile:t.path("INTERNAL_PASSWORD\
-    _FILE"),passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:Rb(t),exporter:Eb(t),tls:Ab(t),usersDir:t.path("USERS_DIR"),configDir:t.path("CONFIG_DIR"),
-    dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path("KEPT_DIR")}}function Rb(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile(
-    "SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function Eb(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.
-    port("EXPORTER_PORT")}}function Ab(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,
-    transition:xb(t)}}function xb(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf(
+    _FILE"),passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:Eb(t),exporter:Ab(t),tls:xb(t),usersDir:t.path("USERS_DIR"),configDir:t.path("CONFIG_DIR"),
+    dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path("KEPT_DIR")}}function Eb(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile(
+    "SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function Ab(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.
+    port("EXPORTER_PORT")}}function xb(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,
+    transition:Mb(t)}}function Mb(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf(
     "TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function Dt(t){return t.startsWith("*")?void 0:t.split(" ")[0]}function xd({tls:t,
-    bind:e,local:n}){return t?.transition?n:e}var tp=require("node:fs"),Md=require("node:path");var Xs="switchover.json";function np(t,e){let n=(0,Md.join)(t,Xs),r=(0,tp.existsSync)(n)?I(n):void 0;if(r!==void 0)try{H(n);let s=JSON.parse(r);return Number.isSafeInteger(
+    bind:e,local:n}){return t?.transition?n:e}var tp=require("node:fs"),Md=require("node:path");var Js="switchover.json";function np(t,e){let n=(0,Md.join)(t,Js),r=(0,tp.existsSync)(n)?I(n):void 0;if(r!==void 0)try{H(n);let s=JSON.parse(r);return Number.isSafeInteger(
     s.unixMs)?{...Od(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function Od(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
-    Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function zs(t,e){let n={...e,
-    unixMs:Date.now()};return In((0,Md.join)(t,Xs),JSON.stringify(n))}var rp=require("node:path");var kd="agent.json",Js=class{path;text;constructor(e){this.path=(0,rp.join)(e,kd),this.text=I(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&(q(this.path,n),this.text=n)}};var sp=require("node:http");var Pb=250,Ib=3e3,Qs=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+Ib,this.connect()}context;address;downAt;refusedAt;reportsFsyncs=!1;get fsyncs(){
+    Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function Qs(t,e){let n={...e,
+    unixMs:Date.now()};return In((0,Md.join)(t,Js),JSON.stringify(n))}var rp=require("node:path");var kd="agent.json",Zs=class{path;text;constructor(e){this.path=(0,rp.join)(e,kd),this.text=I(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=JSON.stringify(e);n!==this.text&&(q(this.path,n),this.text=n)}};var sp=require("node:http");var Ib=250,Tb=3e3,eo=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+Tb,this.connect()}context;address;downAt;refusedAt;reportsFsyncs=!1;get fsyncs(){
     return this.reportsFsyncs&&this.context.clock.now()<this.downAt}connect(){(0,sp.request)({...this.address,path:Eu,method:"POST",agent:!1},e=>{e.on("data",n=>this.
-    receive(n)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(()=>this.connect(),Pb).unref()).end()}receive(e){e.includes("!")&&
+    receive(n)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(()=>this.connect(),Ib).unref()).end()}receive(e){e.includes("!")&&
     (this.refusedAt=this.context.clock.now()),this.expireIn(3500);let n=e.toString().endsWith("f");n!==this.reportsFsyncs&&this.context.changed(),this.reportsFsyncs=
-    n}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var cv=require("node:crypto"),lv=require("node:fs");var Up=require("node:timers/promises");function z(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Zs(t){
+    n}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var lv=require("node:crypto"),uv=require("node:fs");var Up=require("node:timers/promises");function z(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function to(t){
     let e=z(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up",o=e.get("repl_backlog_active")==="1";return{role:r?"repli\
     ca":"master",loading:e.get("loading")==="1",offset:re(e,r?"slave_repl_offset":"master_repl_offset",0),priority:re(e,"slave_priority",-1),master:e.get("master_ho\
     st")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?Pd(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?Pd(e,"master_link_down_since_se\
     conds"):0,replicas:Id(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",streamOffset:o?
     re(e,"master_repl_offset",0):void 0,previousId:e.get("master_replid2"),backlogStart:o?re(e,"repl_backlog_first_byte_offset",0):void 0,changes:re(e,"rdb_changes_\
     since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function op(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
-    reduce((e,[,n])=>e+Number(n),0)}function Id(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=wr(r);e.push({host:s.get("ip")??"",port:re(s,"\
-    port",0),state:s.get("state")??"",offset:re(s,"offset",0),lagMs:Pd(s,"lag")})}return e}function wr(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function re(t,e,n){
-    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function Pd(t,e){let n=re(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function ip(t){let e=[...t.matchAll(/^module:name=([^,\r\n]+)/gm)].map(([,n])=>n);return new Map([...z(t),["modules",e.join(",")]])}function eo(t){let e=new Map;
-    for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function Td(t){return[...eo(t).values()].
-    reduce((e,n)=>e+n,0)}function ap(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var jp=require("node:crypto"),$p=require("node:path");var vp=require("node:crypto"),wp=require("node:fs"),Dd=require("node:path");var dp=require("node:crypto"),_d="cli:admin",to=["agent","replication","sentinel","exporter","mover","gateway","diagnostics",_d],cp="backup",lp="verification";function ue(t,e){
-    return(0,dp.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function pe(t,e){return{user:t,password:ue(e,t)}}var no="cdk8s-redis-\
-    sentinel:",ro="aUTH";var hp=require("node:crypto"),yp=require("node:fs"),gp=require("node:path");var Tb="/etc/redis-sentinel/internal-auth",RT=`${Tb}/password`,_b="/etc/redis-sentinel/auth",ET=`${_b}/password`,Nb="/etc/redis-sentinel/sentinel-auth",AT=`${Nb}\
-    /password`;var up="passwords",Nd="/etc/redis-sentinel/program",xT=`${Nd}/backup.cjs`,MT=`${Nd}/mover.cjs`,OT=`${Nd}/bridge.cjs`;var so="/data";var pp="certificate",Cb="/run/redis-sentinel-exporter",kT=`${Cb}/passwords.json`,fp="sentinel.sock";function _e(t){let e;try{e=(0,yp.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
+    reduce((e,[,n])=>e+Number(n),0)}function Id(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=Rr(r);e.push({host:s.get("ip")??"",port:re(s,"\
+    port",0),state:s.get("state")??"",offset:re(s,"offset",0),lagMs:Pd(s,"lag")})}return e}function Rr(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function re(t,e,n){
+    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function Pd(t,e){let n=re(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function ip(t){let e=[...t.matchAll(/^module:name=([^,\r\n]+)/gm)].map(([,n])=>n);return new Map([...z(t),["modules",e.join(",")]])}function no(t){let e=new Map;
+    for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function Td(t){return[...no(t).values()].
+    reduce((e,n)=>e+n,0)}function ap(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var jp=require("node:crypto"),$p=require("node:path");var vp=require("node:crypto"),wp=require("node:fs"),Dd=require("node:path");var dp=require("node:crypto"),_d="cli:admin",ro=["agent","replication","sentinel","exporter","mover","gateway","diagnostics",_d],cp="backup",lp="verification";function ue(t,e){
+    return(0,dp.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function pe(t,e){return{user:t,password:ue(e,t)}}var so="cdk8s-redis-\
+    sentinel:",oo="aUTH";var hp=require("node:crypto"),yp=require("node:fs"),gp=require("node:path");var _b="/etc/redis-sentinel/internal-auth",RT=`${_b}/password`,Nb="/etc/redis-sentinel/auth",ET=`${Nb}/password`,Cb="/etc/redis-sentinel/sentinel-auth",AT=`${Cb}\
+    /password`;var up="passwords",Nd="/etc/redis-sentinel/program",xT=`${Nd}/backup.cjs`,MT=`${Nd}/mover.cjs`,OT=`${Nd}/bridge.cjs`;var io="/data";var pp="certificate",Lb="/run/redis-sentinel-exporter",kT=`${Lb}/passwords.json`,fp="sentinel.sock";function _e(t){let e;try{e=(0,yp.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
     {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var Ft=class t{constructor(e,n){this.path=
@@ -162,40 +162,40 @@ data:
     ${e}
     `}function mp(t){let[e="",n=""]=t.split(`
     `);return[e,n===""?void 0:n]}function it(t){return(0,hp.createHash)("sha256").update(t).digest("hex")}function Ld({passwordsDir:t,internalPasswordFile:e}){let n=Ft.
-    load(t,_e(e));if(!n)throw new Error("The internal Secret has no valid password. Run status to see why.");return n.used}var Lb={server:"users.acl",sentinel:"sentinel-users.acl"},Db="(~* +@write)";function io(t){return{user:"agent",get used(){return ue(t.used,"agent")},get accepted(){
-    return t.accepted&&ue(t.accepted,"agent")}}}var oo=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;serverAuth(e){
-    let n=Cn(this.settings,"server").map(s=>[this.userLine("server",s),...e,...s.name==="default"?[Db]:[]].join(" ")),r=this.userPasswords.find("server","default")?.
+    load(t,_e(e));if(!n)throw new Error("The internal Secret has no valid password. Run status to see why.");return n.used}var Db={server:"users.acl",sentinel:"sentinel-users.acl"},Fb="(~* +@write)";function co(t){return{user:"agent",get used(){return ue(t.used,"agent")},get accepted(){
+    return t.accepted&&ue(t.accepted,"agent")}}}var ao=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;serverAuth(e){
+    let n=Cn(this.settings,"server").map(s=>[this.userLine("server",s),...e,...s.name==="default"?[Fb]:[]].join(" ")),r=this.userPasswords.find("server","default")?.
     file;return{password:r&&(_e(r).value??(0,vp.randomBytes)(32).toString("hex")),userLines:n}}sentinelAuth(){return{userLines:Cn(this.settings,"sentinel").map(e=>this.
     userLine("sentinel",e))}}afterLoadCommand(){let{permissions:e=""}=Cn(this.settings,"server").find(({name:n})=>n==="default")??{};return["ACL","SETUSER","default",
-    "clearselectors",...e.match(/\(.*?\)/g)??[]]}internalUserCommands(e){return Cn(this.settings,e).flatMap(({name:n})=>br(n)?[Sp(n,this.internalHashes(n))]:[])}userPasswordCommand({
-    id:e,name:n}){return Sp(n,this.userPasswords.hashesOf(e))}userLine(e,{name:n,permissions:r}){let s=this.userPasswords.find(e,n),o=br(n)?this.internalHashes(n):s&&
+    "clearselectors",...e.match(/\(.*?\)/g)??[]]}internalUserCommands(e){return Cn(this.settings,e).flatMap(({name:n})=>Er(n)?[Sp(n,this.internalHashes(n))]:[])}userPasswordCommand({
+    id:e,name:n}){return Sp(n,this.userPasswords.hashesOf(e))}userLine(e,{name:n,permissions:r}){let s=this.userPasswords.find(e,n),o=Er(n)?this.internalHashes(n):s&&
     this.userPasswords.hashesOf(s.id);return["user",n,...o?Rp(o):[],r].join(" ")}internalHashes(e){let{used:n,accepted:r}=this.passwords;return[n,r].flatMap(s=>s?it(
     ue(s,e)):[])}};function jt(t){let{usersDir:e,passwordFile:n="",sentinelPassword:r}=t,s=new Map;for(let o of["server","sentinel"])for(let{name:i,permissions:a}of Cn(
-    t,o)){if(br(i)||/^(off|on nopass)\b/.test(a))continue;let d=i==="default"&&o==="sentinel"&&typeof r=="object",c=d?"default:sentinels":i,l=d?r.file:i==="default"?
+    t,o)){if(Er(i)||/^(off|on nopass)\b/.test(a))continue;let d=i==="default"&&o==="sentinel"&&typeof r=="object",c=d?"default:sentinels":i,l=d?r.file:i==="default"?
     n:(0,Dd.join)(e,i);s.set(c,{id:c,name:i,file:l,parts:[...s.get(c)?.parts??[],o]})}return[...s.values()]}function bp(t,e){return Cn(t,e).flatMap(({name:n,permissions:r})=>r.
-    startsWith("off")?[]:n)}function br(t){return to.includes(t)}function Cn({configDir:t},e){return(0,wp.readFileSync)((0,Dd.join)(t,Lb[e]),"utf8").split(`
+    startsWith("off")?[]:n)}function Er(t){return ro.includes(t)}function Cn({configDir:t},e){return(0,wp.readFileSync)((0,Dd.join)(t,Db[e]),"utf8").split(`
     `).flatMap(r=>{let[,s,o]=/^user (\S+) (.+)$/.exec(r)??[];return s===void 0||o===void 0?[]:{name:s,permissions:o}})}function Rp(t){return t.length===0?["off"]:["\
     on",...t.map(e=>`#${e}`)]}function Sp(t,e){return["ACL","SETUSER",t,"resetpass",...Rp(e)]}function Ep(t,e){return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&
     t.rewriting===e.rewriting&&t.rejections===e.rejections&&t.fileWrites===e.fileWrites&&(t.role==="master"||en(t)&&en(e))&&t.replicas.length===e.replicas.length&&t.
-    replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=hr==s.lagMs<=hr,i=!n.online||n.offset>=e.offset;return n.address===s.address&&n.online===s.online&&o&&i})}
+    replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=gr==s.lagMs<=gr,i=!n.online||n.offset>=e.offset;return n.address===s.address&&n.online===s.online&&o&&i})}
     function Ap(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===
     e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.monitorsReplica===e.monitorsReplica&&t.isForced===e.isForced&&t.downAfter===e.downAfter&&t.hasLinkedReplica===
-    e.hasLinkedReplica}var Dn=require("node:path");var xp=require("node:path"),ie="appendonlydir",he="appendonly.aof.manifest",Fb=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function Mp(t){if(!t.endsWith(
+    e.hasLinkedReplica}var Dn=require("node:path");var xp=require("node:path"),ie="appendonlydir",he="appendonly.aof.manifest",jb=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function Mp(t){if(!t.endsWith(
     `
     `))return;let e,n=[];for(let r of t.slice(0,-1).split(`
-    `)){let s=Fb.exec(r);if(!s)return;let o=(0,xp.basename)(s[1]);s[2]==="b"?e=o:s[2]==="i"&&n.push(o)}return{base:e,increments:n}}var Ln=require("node:fs"),ye=require("node:fs/promises"),v={existsSync:Ln.existsSync,link:ye.link,mkdir:ye.mkdir,open:ye.open,readdir:ye.readdir,readdirSync:Ln.readdirSync,
+    `)){let s=jb.exec(r);if(!s)return;let o=(0,xp.basename)(s[1]);s[2]==="b"?e=o:s[2]==="i"&&n.push(o)}return{base:e,increments:n}}var Ln=require("node:fs"),ye=require("node:fs/promises"),v={existsSync:Ln.existsSync,link:ye.link,mkdir:ye.mkdir,open:ye.open,readdir:ye.readdir,readdirSync:Ln.readdirSync,
     readFileSync:Ln.readFileSync,rename:ye.rename,rm:ye.rm,stat:ye.stat,utimes:ye.utimes};function ge(t){try{return v.readFileSync(t,"utf8")}catch(e){if(["ENOENT","\
-    ENOTDIR"].includes(`${e.code}`))return;throw e}}var Op=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/;async function ao(t){let e=await v.open((0,Dn.join)(t,he),"r").then(n=>n.readFile("utf8").finally(
+    ENOTDIR"].includes(`${e.code}`))return;throw e}}var Op=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/;async function lo(t){let e=await v.open((0,Dn.join)(t,he),"r").then(n=>n.readFile("utf8").finally(
     ()=>n.close())).catch(n=>{if(n.code!=="ENOENT"&&n.code!=="ENOTDIR")throw n;return""});return Mp(e)}function jn({base:t,increments:e}){let n=(r,s)=>`file ${r} se\
     q ${Fn(r)} type ${s}
     `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Fn(t){return Number(Op.exec(t??"")?.[1])}function kp(t){return t.filter(e=>Op.test(
     e)).sort((e,n)=>Fn(e)-Fn(n))}async function St(t){let e=kp(await v.readdir(t)),n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.
-    at(-1),increments:n.length>1?r.slice(-1):r},o=await ao(t);if(!o)return{...s,fault:`${he} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.
+    at(-1),increments:n.length>1?r.slice(-1):r},o=await lo(t);if(!o)return{...s,fault:`${he} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.
     includes(c));if(i)return{...s,fault:`${i} is missing, although ${he} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await v.
-    stat((0,Dn.join)(t,a))).size>0?{...s,fault:`${he} does not list ${a}`}:o}async function co(t){return(await ao((0,Dn.join)(t,"redis",ie)))?.base??""}async function vt(t,e,n){
+    stat((0,Dn.join)(t,a))).size>0?{...s,fault:`${he} does not list ${a}`}:o}async function uo(t){return(await lo((0,Dn.join)(t,"redis",ie)))?.base??""}async function vt(t,e,n){
     let r=await v.open(t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),0,n,e);return s.subarray(0,o)}finally{await r.close()}}var Fd=2**18;async function*at(t,{
     start:e,end:n}){let r=await v.open(t,"r");try{let s=Buffer.allocUnsafe(Math.min(Fd,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-
-    o),o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function lo(t){for(let{size:e}=await v.
+    o),o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function po(t){for(let{size:e}=await v.
     stat(t);e>0;e-=Fd){let n=Math.max(0,e-Fd),r=await vt(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function Pp(t){try{let e=(0,Dn.join)(
     t,"redis",ie),n=v.readdirSync(e);if(n.some(s=>/^temp-.*\.incr$/.test(s)))return!0;let r=kp(n).findLast(s=>s.includes(".incr."));return r!==void 0&&!v.readFileSync(
     (0,Dn.join)(e,he),"utf8").includes(r)}catch{return!0}}function jd(t){let e=0;for(let s of t){e+=16;for(let o of s)e+=16+Buffer.byteLength(o)}let n=Buffer.allocUnsafe(e),r=0;for(let s of t){r+=n.write(`*${s.length}\r\
@@ -207,16 +207,16 @@ data:
     ${e}\r
     `).join("")}`}function K(t){return Array.isArray(t)}function Tp(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Ne(t){return t.kind!=="silent"?t.message:t.message??`n\
-    o reply within ${Math.round(t.afterMs)} ms`}var $d={replyBytes:67108864,lineBytes:65536,depth:16},Ee=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},_p=32,jb=64*1024,$b={"+":t=>t,"-":t=>({
-    error:t}),":":Bb,"(":t=>t,",":Hb,"#":t=>t==="t"?1:0,_:()=>null},Wb=["$","!","="],Ub={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},Np=13,Cp=10,uo=class{constructor(e,n=$d,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    o reply within ${Math.round(t.afterMs)} ms`}var $d={replyBytes:67108864,lineBytes:65536,depth:16},Ee=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},_p=32,$b=64*1024,Wb={"+":t=>t,"-":t=>({
+    error:t}),":":Hb,"(":t=>t,",":Vb,"#":t=>t==="t"?1:0,_:()=>null},Ub=["$","!","="],Bb={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},Np=13,Cp=10,fo=class{constructor(e,n=$d,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
     Cp,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new Ee(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
     0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==Np)throw new Ee("a line does not end in CR LF");let d=String.
     fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
     i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==Np||a[d+s+1]!==Cp)throw new Ee("a bulk\
      string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
-    4):c),o}parseLine(e,n){let r=$b[e]?.(n),s=Ub[e];if(r!==void 0)this.add(r);else if(Wb.includes(e))this.startBulk(e,Lp(n));else if(s)this.startList(s.kind,s.per*Lp(
+    4):c),o}parseLine(e,n){let r=Wb[e]?.(n),s=Bb[e];if(r!==void 0)this.add(r);else if(Ub.includes(e))this.startBulk(e,Lp(n));else if(s)this.startList(s.kind,s.per*Lp(
     n));else throw new Ee(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
     if(3*n>this.limits.replyBytes)throw new Ee(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new Ee(`lists nested more than ${this.limits.
     depth} deep`);if(e==="push"&&this.open.length>0)throw new Ee("a push message inside a reply");n<0?this.add(null):(this.count(_p),this.open.push({kind:e,items:[],
@@ -224,85 +224,85 @@ data:
     open.at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(
     e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new Ee(`a rep\
     ly of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));
-    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>jb&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function Bb(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new Ee(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Hb(t){
+    this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>$b&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function Hb(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new Ee(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Vb(t){
     return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function Lp(t){if(!/^(-1|\d{1,15})$/.test(t))throw new Ee(
-    `'${t.slice(0,40)}' is not a length`);return Number(t)}var Rr=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    `'${t.slice(0,40)}' is not a length`);return Number(t)}var Ar=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
     timeout=setTimeout(n,Math.min(e,this.ms))}};function Dp(t,e,n){let r;return new Promise((s,o)=>{let i=setTimeout(()=>s(void 0),Math.max(0,t)),a=()=>o(n?.reason);
-    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var Fp=["subscribe","psubscribe","ssubscribe"],Vb=["message","pmessage","smessage"],qb=1e3,Gb=1e4,$t=class t{constructor(e,n){this.endpoint=e;this.options=n;this.
-    ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new uo((r,s)=>this.receive(r,s),n.limits,n.encoding),this.
-    socket=Ys(e,r=>this.take(r)),this.socket.on("error",r=>this.end(Ju(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refused",message:"the connect\
+    r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var Fp=["subscribe","psubscribe","ssubscribe"],qb=["message","pmessage","smessage"],Gb=1e3,Yb=1e4,$t=class t{constructor(e,n){this.endpoint=e;this.options=n;this.
+    ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new fo((r,s)=>this.receive(r,s),n.limits,n.encoding),this.
+    socket=Xs(e,r=>this.take(r)),this.socket.on("error",r=>this.end(Ju(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refused",message:"the connect\
     ion was closed"})),n.idleTimeoutMs&&this.closeWhenIdle(n.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){
     return new t(e,n)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.
     pending[this.replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n){if(this.
-    ended)return Promise.resolve(this.ended);let r=this.pending[this.replied],s=this.pending.length-this.replied;if(r&&s>=(this.options.maxPending??Gb)){let o=performance.
+    ended)return Promise.resolve(this.ended);let r=this.pending[this.replied],s=this.pending.length-this.replied;if(r&&s>=(this.options.maxPending??Yb)){let o=performance.
     now()-r.sentAt;return Promise.resolve({kind:"silent",afterMs:o,message:`${s} commands without a reply`})}return new Promise(o=>this.enqueue(e,o,n))}close(){this.
     finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.end(
-    {kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=qb}=this.endpoint,r=Xu(this.endpoint);this.connectTimer=new Rr(n,()=>{this.readyAt===void 0&&
+    {kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=Gb}=this.endpoint,r=Xu(this.endpoint);this.connectTimer=new Ar(n,()=>{this.readyAt===void 0&&
     this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&zu(s.message);s.kind==="reply"||o?this.becomeReady(
     s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.options.
     setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){let s=performance.
     now(),o=Fp.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Wd(i,{kind:"silent",afterMs:performance.
-    now()-s});i.timer=new Rr(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=!1,this.flush()}))}flush(){
-    if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(Yb)?e.map(Ip).join(""):jd(e)),this.outbox=[]}take(e){if(!this.
+    now()-s});i.timer=new Ar(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=!1,this.flush()}))}flush(){
+    if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(Kb)?e.map(Ip).join(""):jd(e)),this.outbox=[]}take(e){if(!this.
     ended)try{this.parser.take(e)}catch(n){if(!(n instanceof Ee))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=K(e)?
     e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&Fp.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(K(
-    e)&&(n||this.subscribed&&Vb.includes(String(r)))){this.options.onPush?.(e);return}let o=Kb(e);s&&2*++this.replied>=this.pending.length&&(this.pending.splice(0,this.
+    e)&&(n||this.subscribed&&qb.includes(String(r)))){this.options.onPush?.(e);return}let o=Xb(e);s&&2*++this.replied>=this.pending.length&&(this.pending.splice(0,this.
     replied),this.replied=0),s?Wd(s,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: it arrived while no command was pending"})}waitedMs(){
     return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.
     ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))Wd(n,e);this.settleReady(e),this.settleClosed(e)}}};async function Xe(t,e,n=1e3,r){
-    let s=Math.min(t.connectTimeoutMs??n,n),o=$t.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.close(),i}function Yb(t){return t.every(e=>typeof e==
-    "string")}function Wd(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Kb(t){return typeof t!="object"||t===null||K(t)?{kind:"\
-    reply",reply:t}:{kind:Tp(t.error),message:t.error}}var Er=1e3,Ar=1e3,ze={...$d,replyBytes:6*1024*1024},Ae=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
-    readyAt}ask(e,n,r){let s=this.props.keys.accepted===void 0?1:2;this.send({args:e,timeoutMs:r},n,s)}request(e,n=Ar){return new Promise(r=>this.ask(e,r,n))}async replyTo(e,n){
+    let s=Math.min(t.connectTimeoutMs??n,n),o=$t.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.close(),i}function Kb(t){return t.every(e=>typeof e==
+    "string")}function Wd(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Xb(t){return typeof t!="object"||t===null||K(t)?{kind:"\
+    reply",reply:t}:{kind:Tp(t.error),message:t.error}}var xr=1e3,Mr=1e3,ze={...$d,replyBytes:6*1024*1024},Ae=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
+    readyAt}ask(e,n,r){let s=this.props.keys.accepted===void 0?1:2;this.send({args:e,timeoutMs:r},n,s)}request(e,n=Mr){return new Promise(r=>this.ask(e,r,n))}async replyTo(e,n){
     let r=await this.request(e,n);return r.kind==="reply"?r.reply:void 0}async runAll(e,n){return(await Promise.all(e.map(s=>this.request(s,n)))).every(({kind:s})=>s===
     "reply")}abort(){let{session:e}=this;e&&(e.isAborted=!0,this.end(e),e.connection.close())}send(e,n,r){this.session??=this.open();let{session:s}=this,{args:o,timeoutMs:i}=e;
     s.connection.send(o,i).then(a=>{if(a.kind==="denied"&&s.readyAt===void 0&&r>1){(this.session===void 0||this.session===s)&&(this.usesSecondPassword=!this.usesSecondPassword),
     this.end(s),this.send(e,n,r-1);return}n(s.isAborted?{kind:"silent",afterMs:0}:a)})}open(){let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.
-    usesSecondPassword&&r.accepted!==void 0?r.accepted:r.used,d=$t.open({...s(e,n),user:r.user,password:a,connectTimeoutMs:Er},{setup:o,limits:ze,onPush:i,onClosed:()=>{
+    usesSecondPassword&&r.accepted!==void 0?r.accepted:r.used,d=$t.open({...s(e,n),user:r.user,password:a,connectTimeoutMs:xr},{setup:o,limits:ze,onPush:i,onClosed:()=>{
     this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.
     kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&(this.session=void 0)}};var $n=class{link;constructor(e,n){this.link=new Ae({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
-    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(Xb(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
-    l.reply)};this.link.ask(a,c)}}abort(){this.link.abort()}};function Xb(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n=="string"?n:n?"answered":
+    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(zb(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
+    l.reply)};this.link.ask(a,c)}}abort(){this.link.abort()}};function zb(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n=="string"?n:n?"answered":
     "busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"refused":"closed";default:
-    return t.kind}}var po=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new $n(dn(this.context,
+    return t.kind}}var mo=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new $n(dn(this.context,
     o,n),r);return this.links.set(e,i.link),i}link(e){return this.links.get(e)}};function dn({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[["CLIENT","NO\
-    -EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=io(e);return{host:s,port:t.serverPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function fo(t,{canonical:e},n){
+    -EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=co(e);return{host:s,port:t.serverPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function ho(t,{canonical:e},n){
     let r=()=>t.info?.role==="master"?["stats"]:[],s=()=>t.contact!=="answered"||t.info?.role!=="master"&&!t.info?.linkUp,o=()=>["keyspace","stats",...s()?["server",
-    "modules"]:[]],i=n&&Jb(n);return{info:{commands:()=>[["INFO","replication","persistence",...n?o():r()]],take:(a,d)=>{let c=typeof a=="string"?Zs(a):void 0;if(!c)
+    "modules"]:[]],i=n&&Qb(n);return{info:{commands:()=>[["INFO","replication","persistence",...n?o():r()]],take:(a,d)=>{let c=typeof a=="string"?to(a):void 0;if(!c)
     return!1;let l=c.replicas.map(w=>({...w,address:e(w.address)})),u=!n&&/\nsync_full:(\d+)/.exec(String(a))?.[1],p=n&&/\nslave_read_repl_offset:(\d+)/.exec(String(
     a))?.[1],f=n&&/\nsecond_repl_offset:(\d+)/.exec(String(a))?.[1],m=n&&/\nunexpected_error_replies:(\d+)/.exec(String(a))?.[1],y={...c,master:e(c.master),replicas:l,
-    ...p&&{receivedOffset:Number(p)},...n&&{fileWrites:Qb(String(a))},...m&&{rejections:Number(m)},...n&&{engine:zb(String(a),i)??t.info?.engine},...f&&{previousEnd:Number(
-    f)-1},...u&&{fullSyncs:Number(u)},...n&&{...Zb(String(a),n),keys:op(String(a))}},S=Ep(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function zb(t,e){return t.
-    includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??[]).sort(),...e?[e]:[]].join(" "):void 0}function Jb({configDir:t}){
+    ...p&&{receivedOffset:Number(p)},...n&&{fileWrites:Zb(String(a))},...m&&{rejections:Number(m)},...n&&{engine:Jb(String(a),i)??t.info?.engine},...f&&{previousEnd:Number(
+    f)-1},...u&&{fullSyncs:Number(u)},...n&&{...eR(String(a),n),keys:op(String(a))}},S=Ep(y,t.info);return t.info=y,t.infoAt=d,S?"same":!0}}}}function Jb(t,e){return t.
+    includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??[]).sort(),...e?[e]:[]].join(" "):void 0}function Qb({configDir:t}){
     let e=I((0,$p.join)(t,"redis.conf"))?.match(/^rename-command .*$/gm);return e?`renames:${(0,jp.createHash)("sha256").update(e.sort().join()).digest("hex").slice(
-    0,8)}`:void 0}function Qb(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];return Number(e??0)+Number(n??0)-Number(t.includes(
+    0,8)}`:void 0}function Zb(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];return Number(e??0)+Number(n??0)-Number(t.includes(
     `
-    rdb_bgsave_in_progress:1`))}function Zb(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
+    rdb_bgsave_in_progress:1`))}function eR(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
     aof_rewrite_in_progress:1`)&&Pp(r),i=t.includes(`
-    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var eR=3e3,Wp=50,mo=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(fo(e,this.
+    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var tR=3e3,Wp=50,yo=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(ho(e,this.
     context.memberNames,this.context.settings).info.take(await this.send("INFO","replication","persistence","keyspace","stats")??null,0,[]),!e.info)throw new Error(
-    "the server does not reply");return e.info}async save(){let e=!1;for(let n=0;n<eR;n+=Wp){let r=z(String(await this.send("INFO","persistence"))),s=r.get("rdb_bgs\
+    "the server does not reply");return e.info}async save(){let e=!1;for(let n=0;n<tR;n+=Wp){let r=z(String(await this.send("INFO","persistence"))),s=r.get("rdb_bgs\
     ave_in_progress")==="0"&&r.get("loading")==="0";if(s&&r.get("rdb_changes_since_last_save")==="0"&&r.get("rdb_saves")!=="0")return;s&&!e&&await this.send("BGSAVE",
     "SCHEDULE"),e||=s,await(0,Up.setTimeout)(Wp)}throw new Error("the server has not saved a snapshot yet")}async send(...e){return this.servers.link(this.context.plan.
     me)?.replyTo(e)}};function Wt(t){return t.split(`
     `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:Bd(n("\
-    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var tR="an address behind the relay";function Bd(t){return t.startsWith("/")?tR:t.replace(
+    addr")),field:n}})}function Bp({field:t}){return t("flags").includes("U")}var nR="an address behind the relay";function Bd(t){return t.startsWith("/")?nR:t.replace(
     /:\d+$|[[\]]/g,"")}function Hp({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Vp({
-    host:t,field:e}){let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var nR=5;function Hd(t){let e=new Map;for(let n of t){
+    host:t,field:e}){let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var rR=5;function Hd(t){let e=new Map;for(let n of t){
     let{host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-
-    n.connections).slice(0,nR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
+    n.connections).slice(0,rR)}function qp(t){return Wt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
     "b")?e("id"):[]})}function dt(t){let e=xe(t),n=r=>Number(e.get(r)??-1);return{master:Vd(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),monitorsReplica:e.
-    get("role-reported")==="slave"||void 0}}function xr(t){return K(t)?t.map(e=>Vd(xe(e))):[]}function ct(t){return(K(t)?t.map(xe):[]).map(n=>({...Vd(n),priority:Number(
+    get("role-reported")==="slave"||void 0}}function Or(t){return K(t)?t.map(e=>Vd(xe(e))):[]}function ct(t){return(K(t)?t.map(xe):[]).map(n=>({...Vd(n),priority:Number(
     n.get("slave-priority")??-1),linkUp:n.get("master-link-status")==="ok",master:(n.get("master-host")??"").replace("?","")}))}function Wn(t){if(!K(t)||typeof t[0]!=
     "string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function xe(t){let e=new Map;if(K(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function Vd(t){return{id:t.get("runid")??"",host:t.
     get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}var Gp={};function g(t,e=Gp,n=""){return{name:t,fields:e,text:n}}function Yp({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
-    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function W(t){return g("error",Gp,t)}var qd="agent-restarts-sentinel",ho=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r}=this.
-    context,s=this.isOwn(e),o={...Mr(this.context,s?r.local:e),onReady:s?()=>this.setDebug():void 0},i=new $n(o,n);return this.links.set(e,i.link),i}link(e){return this.
+    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function W(t){return g("error",Gp,t)}var qd="agent-restarts-sentinel",go=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r}=this.
+    context,s=this.isOwn(e),o={...kr(this.context,s?r.local:e),onReady:s?()=>this.setDebug():void 0},i=new $n(o,n);return this.links.set(e,i.link),i}link(e){return this.
     links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||(n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){
     let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SE\
     NTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?[c,d]:[d],take:(u,p,[f])=>{let{master:m,configEpoch:y,failoverState:S,heardMs:w,downAfterMs:A,
@@ -311,108 +311,108 @@ data:
     "failover_in_progress"),elected:R("failover_in_progress")&&S!=="wait_start",met:m.id!=="",isForced:R("force_failover"),heardMs:w,monitorsReplica:b,downAfter:A,hasLinkedReplica:n.
     view?.hasLinkedReplica},k=Ap(X,n.view);return n.view=X,n.viewAt=p,k?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!K(u))return!1;
     let f=ct(u).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&
-    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(u,p)=>(n.claim={isHeld:rR(String(
+    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(u,p)=>(n.claim={isHeld:sR(String(
     u)),at:p},!0)},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,passwords:r,log:s}=this.context,{sentinelDebug:o}=e;
     this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(W(`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
     let n=z(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),
     i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*
-    100}),this.cpu!==void 0&&this.cpu.percent<Ds?"same":!0}};function rR(t){return Wt(t).some(({field:e})=>e("name")===qd&&["agent","default"].includes(e("user")))}
-    function Mr({settings:t,passwords:e,endpointOf:n,clock:r},s){let o=io(e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,now:()=>r.now()}}var yo=class{constructor(e){this.context=e;this.servers=new po(e),this.sentinels=new ho(e)}context;servers;sentinels;get localServer(){let e=this.servers.link(this.
+    100}),this.cpu!==void 0&&this.cpu.percent<js?"same":!0}};function sR(t){return Wt(t).some(({field:e})=>e("name")===qd&&["agent","default"].includes(e("user")))}
+    function kr({settings:t,passwords:e,endpointOf:n,clock:r},s){let o=co(e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,now:()=>r.now()}}var So=class{constructor(e){this.context=e;this.servers=new mo(e),this.sentinels=new go(e)}context;servers;sentinels;get localServer(){let e=this.servers.link(this.
     context.plan.me);return e?.connectedSince===void 0?void 0:e}async askSentinel(e){let{plan:n,settings:r}=this.context;return await this.sentinels.link(n.nearest)?.
     replyTo(["SENTINEL",e,r.masterName])??null}toServer(e,n,r){return this.servers.connection(e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){
-    let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return fo(n,s,i?o:void 0)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}};function Kp({plan:t,epochRecord:e,agents:n}){let{epoch:r=0,lineage:s,master:o=-1}=e?.term??{},i=n.get(o)?.report,a=t.whenEmpty!=="start"&&!(i?.isLeading&&i.term.
-    lineage===void 0);return{epoch:r,lineage:s,requiredLineage:a?s:void 0}}var Gf=require("node:path");var wt=1e3,go=wt/2,sR=2.5*wt,Ut="See the runbook 'Manual promotion'";function Y({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())gt(r,e?.term.lineage)&&
-    n.push(r);return n}function L({agents:t,epochRecord:e,now:n},r,s=sR){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return gt(o.report,e?.term.lineage)?
+    let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return ho(n,s,i?o:void 0)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}};function Kp({plan:t,epochRecord:e,agents:n}){let{epoch:r=0,lineage:s,master:o=-1}=e?.term??{},i=n.get(o)?.report,a=t.whenEmpty!=="start"&&!(i?.isLeading&&i.term.
+    lineage===void 0);return{epoch:r,lineage:s,requiredLineage:a?s:void 0}}var Gf=require("node:path");var wt=1e3,vo=wt/2,oR=2.5*wt,Ut="See the runbook 'Manual promotion'";function Y({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())gt(r,e?.term.lineage)&&
+    n.push(r);return n}function L({agents:t,epochRecord:e,now:n},r,s=oR){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return gt(o.report,e?.term.lineage)?
     o.report:void 0}function N(t){return[...t.agents.keys()].flatMap(e=>L(t,e)??[])}function C({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.
-    report.address}function Or(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:Y(t).find(r=>r.address===e)?.ordinal}function ae(t){let e=t.at(-1);return t.length===
+    report.address}function Pr(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:Y(t).find(r=>r.address===e)?.ordinal}function ae(t){let e=t.at(-1);return t.length===
     1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function x({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}function bt(t){
-    return t.override&&x(t)?t.override:void 0}var Gd=require("node:crypto"),So=require("node:fs"),Un=require("node:path"),Xp=require("node:stream/promises"),Yd=require("node:zlib");async function Q(t,e){let n=`${t}.new`,r=await v.open(n,"w",st);try{for await(let s of typeof e=="string"?[e]:e)await r.writeFile(s);await r.sync()}finally{await r.
+    return t.override&&x(t)?t.override:void 0}var Gd=require("node:crypto"),wo=require("node:fs"),Un=require("node:path"),Xp=require("node:stream/promises"),Yd=require("node:zlib");async function Q(t,e){let n=`${t}.new`,r=await v.open(n,"w",st);try{for await(let s of typeof e=="string"?[e]:e)await r.writeFile(s);await r.sync()}finally{await r.
     close()}await v.rename(n,t),await Se((0,Un.dirname)(t))}function Me(t){return`${JSON.stringify({...t,checksum:(0,Yd.crc32)(JSON.stringify(t))})}
     `}function Ce(t){try{let{checksum:e,...n}=JSON.parse(t??"");return e===(0,Yd.crc32)(JSON.stringify(n))?n:void 0}catch{return}}async function Kd(t,e){for(let n of zd(
     t))await Q(n,Me(e))}function Xd(t){let e=zd(t).filter(r=>v.existsSync(r)),n=e.map(r=>Ce(ge(r))).find(r=>r!==void 0);if(e.length>0&&!n)throw new Error("no copy i\
     s intact");return n}async function zp(t){let e=Xd(t);return!e||zd(t).every(n=>ge(n)===Me(e))?!1:(await Kd(t,e),!0)}function zd(t){return[t,`${t}.copy`]}async function Oe(t,e){
     e?await(await v.open(t,"a",st)).close():await v.rm(t,{force:!0}),await Se((0,Un.dirname)(t))}async function Se(t){await Ht(t).catch(e=>{if(e.code!=="EINVAL"&&e.
     code!=="EBADF")throw e})}async function Bt(t,e){let n=`${(0,Un.dirname)(t)}/temp-${(0,Gd.randomUUID)()}.aof`;try{await v.mkdir(n,{mode:448}),await e(n),await Se(
-    n),await v.rm(t,{recursive:!0,force:!0}),await v.rename(n,t),await Se((0,Un.dirname)(t))}finally{await v.rm(n,{recursive:!0,force:!0})}}function kr({code:t}){return[
-    "ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"].includes(`${t}`)}async function Pr(t,e){await v.link(t,e).catch(async n=>{if(!kr(n))throw n;let r=`${(0,Un.dirname)(
-    e)}/temp-${(0,Gd.randomUUID)()}.rdb`,s=(Math.floor((await v.stat(t)).mtimeMs)+.5)/1e3;try{await(0,Xp.pipeline)((0,So.createReadStream)(t),(0,So.createWriteStream)(
+    n),await v.rm(t,{recursive:!0,force:!0}),await v.rename(n,t),await Se((0,Un.dirname)(t))}finally{await v.rm(n,{recursive:!0,force:!0})}}function Ir({code:t}){return[
+    "ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"].includes(`${t}`)}async function Tr(t,e){await v.link(t,e).catch(async n=>{if(!Ir(n))throw n;let r=`${(0,Un.dirname)(
+    e)}/temp-${(0,Gd.randomUUID)()}.rdb`,s=(Math.floor((await v.stat(t)).mtimeMs)+.5)/1e3;try{await(0,Xp.pipeline)((0,wo.createReadStream)(t),(0,wo.createWriteStream)(
     r,{mode:st})),await v.utimes(r,s,s).catch(o=>{if(o.code!=="EPERM")throw o}),await Ht(r),await v.rename(r,e)}finally{await v.rm(r,{force:!0})}})}async function Ht(t){
-    let e=await v.open(t,"r");try{await e.sync()}finally{await e.close()}}var Et=require("node:path");var cn=require("node:path"),oR={incomplete:"redis.incomplete",outdated:"redis.outdated",skipped:"redis.skipped","had-data":"sentinel/had-data"};function Fe(t,e){
-    return(0,cn.join)(t,oR[e])}function ln(t){return(0,cn.join)(t,"redis.repaired")}function un(t){return(0,cn.join)(t,"redis.snapshots")}function Ir(t){return(0,cn.join)(
-    t,"redis.restart")}function Jd(t){return(0,cn.join)(t,"sentinel","addresses")}function vo(t){return(0,cn.join)(t,"redis.pid")}var fn=require("node:path");var M={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
+    let e=await v.open(t,"r");try{await e.sync()}finally{await e.close()}}var Et=require("node:path");var cn=require("node:path"),iR={incomplete:"redis.incomplete",outdated:"redis.outdated",skipped:"redis.skipped","had-data":"sentinel/had-data"};function Fe(t,e){
+    return(0,cn.join)(t,iR[e])}function ln(t){return(0,cn.join)(t,"redis.repaired")}function un(t){return(0,cn.join)(t,"redis.snapshots")}function _r(t){return(0,cn.join)(
+    t,"redis.restart")}function Jd(t){return(0,cn.join)(t,"sentinel","addresses")}function bo(t){return(0,cn.join)(t,"redis.pid")}var fn=require("node:path");var M={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
     stream:15,hashListpack:16,sortedSetListpack:17,listQuicklist2:18,stream2:19,setListpack:20,stream3:21,valkeyHashWithTtls:22,hashWithTtls:24,hashListpackWithTtls:25,
     stream4:26,stream5:27},Jp=[M.stream5,M.stream4,M.stream3,M.stream2,M.stream],te={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
-    sizes:251,expiresMs:252,expires:253,database:254,end:255},Tr=9,je=8,_r=40,Bn=class extends Error{};function Qd(){return[Buffer.from("REDIS0009"),Buffer.of(te.end),Buffer.alloc(je)]}var G=class extends Error{};var Nr=class extends Error{constructor(n,r){super(n);this.key=r}key},wo={fork:11,valkey:80},iR={redis:[{since:"8.8",rdbVersion:14,newestType:M.stream5,hasFieldTtls:!0},
+    sizes:251,expiresMs:252,expires:253,database:254,end:255},Nr=9,je=8,Cr=40,Bn=class extends Error{};function Qd(){return[Buffer.from("REDIS0009"),Buffer.of(te.end),Buffer.alloc(je)]}var G=class extends Error{};var Lr=class extends Error{constructor(n,r){super(n);this.key=r}key},Ro={fork:11,valkey:80},aR={redis:[{since:"8.8",rdbVersion:14,newestType:M.stream5,hasFieldTtls:!0},
     {since:"8.6",rdbVersion:13,newestType:M.stream4,hasFieldTtls:!0},{since:"7.4",rdbVersion:12,newestType:M.hashListpackWithTtls,hasFieldTtls:!0},{since:"7.2",rdbVersion:11,
-    newestType:M.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:M.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:wo.valkey,newestType:M.stream3,
-    hasFieldTtls:!0},{since:"7.2",rdbVersion:wo.fork,newestType:M.stream3,hasFieldTtls:!1}]},aR={redis:"8.9",valkey:"9.2"},dR={rdbVersion:9,newestType:M.stream,hasFieldTtls:!1};
-    function bo(t,e){return e===void 0?{name:`Redis ${t}`,family:"redis",version:t}:{name:`Valkey ${e}`,family:"valkey",version:e}}function cR(t){return iR[t.family].find(({since:e})=>Zd(t,e))??dR}function Ro(t){return Zd(t,aR[t.family])}function Qp(t){return cR(t).rdbVersion}function Zd(t,e){
-    let[n=0,r=0]=t.version.split(".").map(Number),[s=0,o=0]=e.split(".").map(Number);return n>s||n===s&&r>=o}function Zp(t,e){return t.family===e.family&&Zd(e,t.version)}var ef={epoch:0,offset:0,bytes:1},Cr={epoch:0,offset:0,bytes:0};function lt({data:t}){return t.there&&t.fault===void 0}function lR({data:t}){return t.there?t.fault!==
-    void 0:t.isSetAside===!0}function Je(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=lR(t);if(!lt(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
+    newestType:M.stream3,hasFieldTtls:!1},{since:"7.0",rdbVersion:10,newestType:M.stream2,hasFieldTtls:!1}],valkey:[{since:"9.0",rdbVersion:Ro.valkey,newestType:M.stream3,
+    hasFieldTtls:!0},{since:"7.2",rdbVersion:Ro.fork,newestType:M.stream3,hasFieldTtls:!1}]},dR={redis:"8.9",valkey:"9.2"},cR={rdbVersion:9,newestType:M.stream,hasFieldTtls:!1};
+    function Eo(t,e){return e===void 0?{name:`Redis ${t}`,family:"redis",version:t}:{name:`Valkey ${e}`,family:"valkey",version:e}}function lR(t){return aR[t.family].find(({since:e})=>Zd(t,e))??cR}function Ao(t){return Zd(t,dR[t.family])}function Qp(t){return lR(t).rdbVersion}function Zd(t,e){
+    let[n=0,r=0]=t.version.split(".").map(Number),[s=0,o=0]=e.split(".").map(Number);return n>s||n===s&&r>=o}function Zp(t,e){return t.family===e.family&&Zd(e,t.version)}var ef={epoch:0,offset:0,bytes:1},Dr={epoch:0,offset:0,bytes:0};function lt({data:t}){return t.there&&t.fault===void 0}function uR({data:t}){return t.there?t.fault!==
+    void 0:t.isSetAside===!0}function Je(t){let{position:e,outdated:n=!1,repair:r}=t.data,s=uR(t);if(!lt(t)&&!s)return;let o=e.epoch>0?e:void 0,i=r==="shortened"?e.
     bytes:e.offset||void 0;return{file:o,received:t.data.received,estimate:o?void 0:i,isSnapshot:t.data.isSnapshot,isOutdated:n,isSynced:t.plan.syncsWrites,confirmsFromDisk:t.
-    plan.isDurable,repair:r,isUnreadable:s}}function Eo({offset:t}){return t>1}function Qe(t){let e=E(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===void 0&&
-    e.hasStoppedAof===!0}function Ao(t){return`${t.server.run}/${E(t)?.fileWrites??0}`}var nc=require("node:fs"),pf=require("node:fs/promises"),Dr=require("node:path"),rc=require("node:timers/promises"),ff=require("node:zlib");var tf="redis-sentinel:",ut=`${tf}agent:mark`,Y_=`${tf}agent:confirm`;var xo=Buffer.from(`*3\r
+    plan.isDurable,repair:r,isUnreadable:s}}function xo({offset:t}){return t>1}function Qe(t){let e=E(t);return e?.role==="replica"&&!e.loading&&e.streamOffset===void 0&&
+    e.hasStoppedAof===!0}function Mo(t){return`${t.server.run}/${E(t)?.fileWrites??0}`}var nc=require("node:fs"),pf=require("node:fs/promises"),jr=require("node:path"),rc=require("node:timers/promises"),ff=require("node:zlib");var tf="redis-sentinel:",ut=`${tf}agent:mark`,Y_=`${tf}agent:confirm`;var Oo=Buffer.from(`*3\r
     $3\r
     SET\r
     $${ut.length}\r
     ${ut}\r
-    `),uR=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,of=Buffer.from(`*2\r
+    `),pR=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,of=Buffer.from(`*2\r
     $6\r
     SELECT\r
-    `),Oo=Buffer.from(`*1\r
+    `),Po=Buffer.from(`*1\r
     $5\r
     MULTI\r
-    `),pR=Buffer.from(`*1\r
+    `),fR=Buffer.from(`*1\r
     $4\r
     EXEC\r
-    `),fR=Buffer.from(`*2\r
+    `),mR=Buffer.from(`*2\r
     $7\r
     PFCOUNT\r
-    `),ko=`*2\r
+    `),Io=`*2\r
     $3\r
     DEL\r
     $${ut.length}\r
     ${ut}\r
-    `.length,nf=Buffer.from("#TS:"),Lr=Buffer.from(`\r
-    `),[mR,hR,rf,yR]=[42,36,48,57],sf=32,gR=15,ec=2**20,tc=256,af=Buffer.concat([of,Buffer.from(`$1\r
+    `.length,nf=Buffer.from("#TS:"),Fr=Buffer.from(`\r
+    `),[hR,yR,rf,gR]=[42,36,48,57],sf=32,SR=15,ec=2**20,tc=256,af=Buffer.concat([of,Buffer.from(`$1\r
     0\r
-    `),Oo]);function df(t){return[["MULTI"],["SET",ut,lf(t)],["DEL",ut],["EXEC"]]}function cf(t){return["EVAL",`#!lua flags=allow-oom
+    `),Po]);function df(t){return[["MULTI"],["SET",ut,lf(t)],["DEL",ut],["EXEC"]]}function cf(t){return["EVAL",`#!lua flags=allow-oom
     redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])`,"1",ut,lf(t)]}function lf({epoch:t,offset:e,id:n}){return n===void 0?`${t}/${e}`:`${t}/${e}/${n}`}
-    async function Mo(t,e,n){let{start:r}=e,s=Buffer.alloc(0);for await(let o of at(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(
+    async function ko(t,e,n){let{start:r}=e,s=Buffer.alloc(0);for await(let o of at(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(
     -n.length),r+=i.length-s.length}}var Hn=class{constructor(e,n){this.id=e;this.beforeMark=n}id;beforeMark;markedWritesEnd;writtenAt=0;markedAt=0;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="\
     write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){return{epoch:0,offset:0,...this.mark,bytes:this.bytes}}get isIdle(){return this.
-    mark!==void 0&&this.bytes<=ko}get unmarkedSeconds(){return this.mark&&this.markedAt>0?this.writtenAt-this.markedAt:0}skip(e){this.bytes+=e,this.mark&&={...this.
-    mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await Mo(e,{start:n,end:r},xo);for(;s!==void 0&&!this.markAt(await vt(e,s,tc),0);)s=await Mo(e,{start:s+
-    1,end:r},xo);return s}async scan(e,{start:n,end:r}){this.nextMark=this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=
+    mark!==void 0&&this.bytes<=Io}get unmarkedSeconds(){return this.mark&&this.markedAt>0?this.writtenAt-this.markedAt:0}skip(e){this.bytes+=e,this.mark&&={...this.
+    mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await ko(e,{start:n,end:r},Oo);for(;s!==void 0&&!this.markAt(await vt(e,s,tc),0);)s=await ko(e,{start:s+
+    1,end:r},Oo);return s}async scan(e,{start:n,end:r}){this.nextMark=this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=
     !1,this.isInTransaction=n>0,this.isInvalid=!1;let s=await v.open(e,"r");try{let o=Buffer.alloc(ec),i=n;for(;i<r&&!this.isInvalid;){let{bytesRead:a}=await s.read(
     o,0,Math.min(ec,r-i),i);if(a===0)break;i=this.scanChunk(o.subarray(0,a),i)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?i:void 0}}finally{
     await s.close()}}scanChunk(e,n){let r=e.length<ec?e.length:e.length-tc,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,
-    s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===0;s&&this.startCommand(e,n,r);let o=s&&pn(e,n,nf);if(!o&&e[n]!==(s?mR:hR))return this.stopAt(n);let i=n+
-    (o?nf.length:1),a=i,d=0;for(let c=e[a]??0;c>=rf&&c<=yR;c=e[++a]??0)d=10*d+c-rf;return a===i||a-i>gR||!pn(e,a,Lr)?this.stopAt(a):(a+=Lr.length,s?(o?(this.writtenAt=
-    d,this.commit(r+a)):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=!0,a+d))}endValue(e,n,r){return pn(e,n,Lr)?(this.isAfterValue=!1,--this.argumentsLeft===
-    0&&this.endCommand(r+n+Lr.length),n+Lr.length):this.stopAt(n)}stopAt(e){return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,
-    n);s?(this.nextMark=s,this.command="mark"):pn(e,n,of)||SR(e,n,fR)?this.command="local":pn(e,n,Oo)?this.command="multi":this.command=pn(e,n,pR)?"exec":"write"}markAt(e,n){
-    if(!pn(e,n,xo))return;let r=uR.exec(e.toString("latin1",n+xo.length,n+tc));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){
+    s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===0;s&&this.startCommand(e,n,r);let o=s&&pn(e,n,nf);if(!o&&e[n]!==(s?hR:yR))return this.stopAt(n);let i=n+
+    (o?nf.length:1),a=i,d=0;for(let c=e[a]??0;c>=rf&&c<=gR;c=e[++a]??0)d=10*d+c-rf;return a===i||a-i>SR||!pn(e,a,Fr)?this.stopAt(a):(a+=Fr.length,s?(o?(this.writtenAt=
+    d,this.commit(r+a)):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=!0,a+d))}endValue(e,n,r){return pn(e,n,Fr)?(this.isAfterValue=!1,--this.argumentsLeft===
+    0&&this.endCommand(r+n+Fr.length),n+Fr.length):this.stopAt(n)}stopAt(e){return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,
+    n);s?(this.nextMark=s,this.command="mark"):pn(e,n,of)||vR(e,n,mR)?this.command="local":pn(e,n,Po)?this.command="multi":this.command=pn(e,n,fR)?"exec":"write"}markAt(e,n){
+    if(!pn(e,n,Oo))return;let r=pR.exec(e.toString("latin1",n+Oo.length,n+tc));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){
     let{command:n}=this;n==="mark"?this.nextBytes=0:n==="write"&&(this.nextBytes+=e-this.commandStart),(n==="multi"||n==="exec")&&(this.isInTransaction=n==="multi"),
     this.commit(e)}endOfWritesBefore({epoch:e,offset:n}){let{mark:r,markedWritesEnd:s=0}=this;return r?.epoch!==e?this.isIdle?0:n:this.isIdle?s:Math.max(n,Math.max(
     s,r.offset)+this.bytes)}commit(e){this.isInTransaction||(this.nextMark&&this.nextMark!==this.mark&&(this.beforeMark?.(this.position),this.markedWritesEnd=this.endOfWritesBefore(
     this.nextMark),this.markedAt=this.writtenAt),this.mark=this.nextMark,this.bytes=this.nextBytes,this.end=e)}};function pn(t,e,n){for(let r=0;r<n.length;r++)if(t[e+
-    r]!==n[r])return!1;return!0}function SR(t,e,n){for(let r=0;r<n.length;r++)if(((t[e+r]??0)|sf)!==((n[r]??0)|sf))return!1;return!0}var vR=Buffer.from(`\r
-    $`);async function mf(t,e,n){let r=hf(t),s=new Hn(n),o=[],i;for(let f of e){let m=await wR(s,t,f,r[f]),y=m.end>0?o.find(uf):void 0;y&&(i??=`${y.name} is truncat\
+    r]!==n[r])return!1;return!0}function vR(t,e,n){for(let r=0;r<n.length;r++)if(((t[e+r]??0)|sf)!==((n[r]??0)|sf))return!1;return!0}var wR=Buffer.from(`\r
+    $`);async function mf(t,e,n){let r=hf(t),s=new Hn(n),o=[],i;for(let f of e){let m=await bR(s,t,f,r[f]),y=m.end>0?o.find(uf):void 0;y&&(i??=`${y.name} is truncat\
     ed, although ${f} has later writes`),m.hasGap&&(i??=`${f} is corrupt after byte ${m.readable[0]?.end} of ${m.size}`),m.isAltered&&(i??=`${f} does not match its \
     checksum`),o.push(m)}let d=o.some(({lostBytes:f})=>f>0)?"shortened":o.some(uf)?"torn":void 0,{position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p}=s;return{
-    files:o,position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p,fault:i,repair:d}}function uf({end:t,size:e,lostBytes:n}){return t<e||n>0}async function wR(t,e,n,r={
-    size:0,crc:0}){let s=(0,Dr.join)(e,n),{size:o}=await v.stat(s),i=await lo(s),a=[],d=!1,c=0,l=i;for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=
-    y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});let S={start:y.invalidAt??i,end:i};m===void 0&&await Mo(s,S,vR)===
+    files:o,position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p,fault:i,repair:d}}function uf({end:t,size:e,lostBytes:n}){return t<e||n>0}async function bR(t,e,n,r={
+    size:0,crc:0}){let s=(0,jr.join)(e,n),{size:o}=await v.stat(s),i=await po(s),a=[],d=!1,c=0,l=i;for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=
+    y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});let S={start:y.invalidAt??i,end:i};m===void 0&&await ko(s,S,wR)===
     void 0?l=S.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await yf(s,{start:0,end:r.size})===r.crc,p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,
-    readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var Fr="checksums.json",bR=100,RR=6e4,ER=1e3;function hf(t){return Ce(I((0,Dr.join)(t,Fr)))??{}}async function yf(t,e,n=0){
-    let r=n;for await(let s of at(t,e))r=(0,ff.crc32)(s,r);return r}async function gf(t,e){let n=hf(t);for(;!e.aborted;){let r=xR(t,e);n=await AR(t,n).catch(()=>n),
-    await Promise.all([r,(0,rc.setTimeout)(bR,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function AR(t,e){let n={},r=!1;for(let o of(await ao(t))?.increments??
-    []){let i=(0,Dr.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await v.stat(i);r||=d>a.size,n[o]=d>a.size?{size:d,crc:await yf(i,{start:a.size,end:d},a.crc)}:a}if(!r)
-    return e;let s=await v.open((0,Dr.join)(t,Fr),nc.constants.O_WRONLY|nc.constants.O_CREAT,432);try{await s.writeFile(Me(n).padEnd((await s.stat()).size))}finally{
-    await s.close()}return n}async function xR(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,RR).unref();e.addEventListener("abort",r);let{signal:o}=n;
-    try{for await(let{filename:i}of(0,pf.watch)(t,{signal:o,persistent:!1}))if(i!==Fr)break}catch{await(0,rc.setTimeout)(ER,void 0,{signal:o,ref:!1}).catch(()=>{})}
-    clearTimeout(s),e.removeEventListener("abort",r)}var MR={[-1]:1,[-2]:2,[-3]:4},Sf=-4,jr=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
+    readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var $r="checksums.json",RR=100,ER=6e4,AR=1e3;function hf(t){return Ce(I((0,jr.join)(t,$r)))??{}}async function yf(t,e,n=0){
+    let r=n;for await(let s of at(t,e))r=(0,ff.crc32)(s,r);return r}async function gf(t,e){let n=hf(t);for(;!e.aborted;){let r=MR(t,e);n=await xR(t,n).catch(()=>n),
+    await Promise.all([r,(0,rc.setTimeout)(RR,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function xR(t,e){let n={},r=!1;for(let o of(await lo(t))?.increments??
+    []){let i=(0,jr.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await v.stat(i);r||=d>a.size,n[o]=d>a.size?{size:d,crc:await yf(i,{start:a.size,end:d},a.crc)}:a}if(!r)
+    return e;let s=await v.open((0,jr.join)(t,$r),nc.constants.O_WRONLY|nc.constants.O_CREAT,432);try{await s.writeFile(Me(n).padEnd((await s.stat()).size))}finally{
+    await s.close()}return n}async function MR(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,ER).unref();e.addEventListener("abort",r);let{signal:o}=n;
+    try{for await(let{filename:i}of(0,pf.watch)(t,{signal:o,persistent:!1}))if(i!==$r)break}catch{await(0,rc.setTimeout)(AR,void 0,{signal:o,ref:!1}).catch(()=>{})}
+    clearTimeout(s),e.removeEventListener("abort",r)}var OR={[-1]:1,[-2]:2,[-3]:4},Sf=-4,Wr=class{bytes=Buffer.alloc(0);end=0;at=0;kept;discarded=0;get position(){return this.discarded+this.at}feed(e){let n=this.kept??
     this.at,r=this.end-n;if(r>0&&this.end+e.length<=this.bytes.length){this.end+=e.copy(this.bytes,this.end);return}if(r===0)this.bytes=e;else{let s=Buffer.allocUnsafeSlow(
     Math.max(r+e.length,2*r));this.bytes.copy(s,0,n,this.end),e.copy(s,r),this.bytes=s}this.end=r+e.length,this.discarded+=n,this.at-=n,this.kept!==void 0&&(this.kept=
     0)}keep(){this.kept=this.at}cut(){let e=this.kept??this.at;return this.kept=void 0,this.bytes.subarray(e,this.at)}rewind(){this.at=this.kept??this.at,this.kept=
@@ -425,56 +425,56 @@ data:
     8|(this.byteNow()??(yield*this.byte()));if(e===128)return(yield*this.take(4)).readUInt32BE();if(e===129)return Number((yield*this.take(8)).readBigUInt64BE());if(e>=
     192)return-1-(e&63);throw new G(`invalid length prefix ${e}`)}*bigLength(){return(yield*this.peek())!==129?BigInt(yield*this.length()):(yield*this.take(9)).readBigUInt64BE(
     1)}*skipString(){if(this.skipStringNow()!==void 0)return;let e=yield*this.length();if(e!==Sf)return yield*this.skip(e>=0?e:vf(e));let n=yield*this.length();yield*this.
-    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===Sf){let r=yield*this.length(),s=yield*this.length();return kR(
-    yield*this.take(r),s)}let n=vf(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function wf(t,e){let n=new jr;n.feed(t);let r=e(n).next();if(!r.
-    done)throw new G("a value is truncated");return r.value}function vf(t){let e=MR[t];if(e===void 0)throw new G(`unknown string encoding ${-1-t}`);return e}var OR=88;
-    function kR(t,e){if(e<0||e>OR*t.length)throw new G("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
+    length(),yield*this.skip(n)}*string(){let e=yield*this.length();if(e>=0)return yield*this.take(e);if(e===Sf){let r=yield*this.length(),s=yield*this.length();return PR(
+    yield*this.take(r),s)}let n=vf(e);return Buffer.from(String((yield*this.take(n)).readIntLE(0,n)))}};function wf(t,e){let n=new Wr;n.feed(t);let r=e(n).next();if(!r.
+    done)throw new G("a value is truncated");return r.value}function vf(t){let e=OR[t];if(e===void 0)throw new G(`unknown string encoding ${-1-t}`);return e}var kR=88;
+    function PR(t,e){if(e<0||e>kR*t.length)throw new G("a compressed string has an invalid length");let n=Buffer.allocUnsafe(e),r=0,s=0;for(;r<t.length;){let o=t[r++];
     if(o<32){for(let d=o+1;d>0;d--)n[s++]=t[r++];continue}let i=o>>5;i===7&&(i+=t[r++]);let a=s-((o&31)<<8)-t[r++]-1;if(a<0)throw new G("a compressed string has an \
     invalid back-reference");for(let d=i+2;d>0;d--)n[s++]=n[a++]}if(s!==e||r!==t.length)throw new G("a compressed string has an invalid length");return n}var aN=64*
-    1024;function sc(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Tr))?.[1]);if(!(e>0))throw new G("the file is not an RDB file");return e}function*bf(t,e){
-    for(sc(yield*t.take(Tr));(yield*t.byte())===te.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var $r=512;function oc(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=PR(t),[s,o,i]=["redi\
-    s-ver","valkey-ver","repl-offset"].map(d=>r.get(d)),a=o||s?bo(s??"",o):void 0;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0,replicationId:r.
-    get("repl-id")}}function PR(t){let e=new Map;try{wf(t,n=>bf(n,e))}catch(n){if(!(n instanceof G))throw n}return e}function Rf(t){let[,e,n]=/^(Redis|Valkey) server v=(\d+\.\d+\S*)/i.
-    exec(t)??[];if(!(!e||!n))return bo(n,/^valkey/i.test(e)?n:void 0)}function Ef(t,e,n,r=!1){if(IR(e,n,r))return;let s=e.writer?.name??"another engine";return`${t}\
-     was written by ${s} (format ${e.version}), which ${n.name} cannot read. Go back to ${s} or newer`}function IR({magic:t,version:e,writer:n},r,s){return n&&Zp(n,
-    r)?!0:t==="REDIS"==(r.family==="redis")?e<=Qp(r)||Ro(r)&&!s:t==="REDIS"&&e<=wo.fork}var de="dump.rdb",TR=255,_R=9;async function ce(t){let[e,n]=[(0,fn.join)(t,"redis",ie),(0,fn.join)(t,"redis",de)],r=v.existsSync(n)?{format:"snapshot",path:n}:void 0;
+    1024;function sc(t){let e=Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(t.toString("latin1",0,Nr))?.[1]);if(!(e>0))throw new G("the file is not an RDB file");return e}function*bf(t,e){
+    for(sc(yield*t.take(Nr));(yield*t.byte())===te.aux;){let n=yield*t.string();e.set(n.toString(),(yield*t.string()).toString())}}var Ur=512;function oc(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));if(!e)return;let n=t[0]===82?"REDIS":"VALKEY",r=IR(t),[s,o,i]=["redi\
+    s-ver","valkey-ver","repl-offset"].map(d=>r.get(d)),a=o||s?Eo(s??"",o):void 0;return{magic:n,version:Number(e[1]),writer:a,offset:Number(i)||void 0,replicationId:r.
+    get("repl-id")}}function IR(t){let e=new Map;try{wf(t,n=>bf(n,e))}catch(n){if(!(n instanceof G))throw n}return e}function Rf(t){let[,e,n]=/^(Redis|Valkey) server v=(\d+\.\d+\S*)/i.
+    exec(t)??[];if(!(!e||!n))return Eo(n,/^valkey/i.test(e)?n:void 0)}function Ef(t,e,n,r=!1){if(TR(e,n,r))return;let s=e.writer?.name??"another engine";return`${t}\
+     was written by ${s} (format ${e.version}), which ${n.name} cannot read. Go back to ${s} or newer`}function TR({magic:t,version:e,writer:n},r,s){return n&&Zp(n,
+    r)?!0:t==="REDIS"==(r.family==="redis")?e<=Qp(r)||Ao(r)&&!s:t==="REDIS"&&e<=Ro.fork}var de="dump.rdb",_R=255,NR=9;async function ce(t){let[e,n]=[(0,fn.join)(t,"redis",ie),(0,fn.join)(t,"redis",de)],r=v.existsSync(n)?{format:"snapshot",path:n}:void 0;
     return r&&v.existsSync(un(t))?r:(v.existsSync(e)?await v.readdir(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function ke({format:t,
-    path:e},n,r,s=!1){if(t==="snapshot"){let{replicationId:c,offset:l=0}=oc(await vt(e,0,$r))??{},u=c?{replicationId:c,offset:l}:void 0,p={...ef,offset:l};return{base:e,
+    path:e},n,r,s=!1){if(t==="snapshot"){let{replicationId:c,offset:l=0}=oc(await vt(e,0,Ur))??{},u=c?{replicationId:c,offset:l}:void 0,p={...ef,offset:l};return{base:e,
     increments:[],position:p,snapshot:u,...await Af(e,n,s)}}let o=await St(e),i=o.base&&(0,fn.join)(e,o.base),{files:a,...d}=await mf(e,o.increments,r);return o.fault?
     {base:i,increments:a,...d,repair:"shortened",fault:o.fault}:{base:i,increments:a,...d,...i&&await Af(i,n,s)}}async function Af(t,e,n){let r=(0,fn.basename)(t),{
-    size:s}=await v.stat(t);if(s===0)return{fault:`${r} is empty`};let o=oc(await vt(t,0,$r)),i=Rf(e),a=o&&i&&Ef(r,o,i,n);if(a)return{fault:a,foreign:!0};if(i&&Ro(i))
-    return{};if(!o)return r.endsWith(".aof")?{}:{fault:`${r} is not an RDB file`};let[d]=await vt(t,Math.max(0,s-_R),1);return d===TR?{}:{fault:`${r} is truncated`}}
+    size:s}=await v.stat(t);if(s===0)return{fault:`${r} is empty`};let o=oc(await vt(t,0,Ur)),i=Rf(e),a=o&&i&&Ef(r,o,i,n);if(a)return{fault:a,foreign:!0};if(i&&Ao(i))
+    return{};if(!o)return r.endsWith(".aof")?{}:{fault:`${r} is not an RDB file`};let[d]=await vt(t,Math.max(0,s-NR),1);return d===_R?{}:{fault:`${r} is truncated`}}
     async function $e({format:t,path:e}){let n=t==="snapshot"?[""]:(await v.readdir(e)).filter(s=>s.startsWith("appendonly.")),r=[];for(let s of n.sort()){let o=await v.
-    stat((0,fn.join)(e,s)).catch(i=>{if(i.code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}var xf=require("node:crypto"),fe=require("node:path");var ic=/^(replaced|covered|uncompared)-|\.(damaged|incomplete|torn)$/,Po="note.json";async function Mf(t,e){let n=(0,fe.join)(t,"redis");await Pr((0,fe.join)(n,
+    stat((0,fn.join)(e,s)).catch(i=>{if(i.code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}var xf=require("node:crypto"),fe=require("node:path");var ic=/^(replaced|covered|uncompared)-|\.(damaged|incomplete|torn)$/,To="note.json";async function Mf(t,e){let n=(0,fe.join)(t,"redis");await Tr((0,fe.join)(n,
     de),(0,fe.join)(n,e)),await Se(n)}async function Vn(t,e,n){let r=n??await ce(t);if(!r)return;let s=(0,fe.join)(t,"redis");for(let i of await v.readdir(s))if(/^replaced-[^.]*$/.
-    test(i)&&await $e(qn((0,fe.join)(s,i)))===await $e(r)){await Se(s);return}let o=Io(i=>(0,fe.join)(s,e+i));for(let i of await Of(r))await Ht(i);return await ac(r,
-    o,!0),o}async function ac(t,e,n,r){let s=r??await mn(t);await Bt(e,async o=>{for(let i of await Of(t))await(n?Pr:v.link)(i,(0,fe.join)(o,(0,fe.basename)(i)));if(await mn(
-    t)!==s)throw new Error("the server is rewriting its files")}).catch(o=>{if(n||!kr(o))throw o})}async function mn(t){return t?.format!=="snapshot"?t&&ge((0,fe.join)(
-    t.path,he)):`${(await v.stat(t.path)).size} ${(await vt(t.path,0,$r)).toString("latin1")}`}async function Of({format:t,path:e}){if(t==="snapshot")return[e];let{
+    test(i)&&await $e(qn((0,fe.join)(s,i)))===await $e(r)){await Se(s);return}let o=_o(i=>(0,fe.join)(s,e+i));for(let i of await Of(r))await Ht(i);return await ac(r,
+    o,!0),o}async function ac(t,e,n,r){let s=r??await mn(t);await Bt(e,async o=>{for(let i of await Of(t))await(n?Tr:v.link)(i,(0,fe.join)(o,(0,fe.basename)(i)));if(await mn(
+    t)!==s)throw new Error("the server is rewriting its files")}).catch(o=>{if(n||!Ir(o))throw o})}async function mn(t){return t?.format!=="snapshot"?t&&ge((0,fe.join)(
+    t.path,he)):`${(await v.stat(t.path)).size} ${(await vt(t.path,0,Ur)).toString("latin1")}`}async function Of({format:t,path:e}){if(t==="snapshot")return[e];let{
     base:n,increments:r}=await St(e);return[he,n??[],r].flat().map(s=>(0,fe.join)(e,s))}async function kf(t,e){let n=(0,fe.join)(t,"redis",e);if((0,fe.basename)(e)!==
     e||!ic.test(e)||!v.existsSync(n))throw new Error(`There is no kept copy named '${e}'.`);if(e.endsWith(".torn"))throw new Error(`${e} is only the torn end of a f\
     ile, so it cannot be restored.`);return(await v.stat(n)).isDirectory()?qn(n):{format:"snapshot",path:n}}function qn(t){let e=(0,fe.join)(t,de);return v.existsSync(
-    e)?{format:"snapshot",path:e}:{format:"append-only",path:t}}async function Wr(t,e,n){let r=(0,fe.join)(t,"redis"),s=Io(o=>(0,fe.join)(r,n+o));return await v.rename(
-    (0,fe.join)(r,e),s),await Se(r),s}async function Rt(t,e){await v.rm(await Wr(t,e,`temp-${(0,xf.randomUUID)()}.aof`),{recursive:!0,force:!0})}function Io(t){let e=t(
-    "");for(let n=2;v.existsSync(e);n++)e=t(`-${n}`);return e}var dc=require("node:fs"),hn=require("node:path");var To="redis.received",NR=512;function yn(t){return Ce(ge((0,hn.join)(t,To)))}async function Pf(t,e,n){let r=await v.open((0,hn.join)(t,To),dc.constants.O_WRONLY|
-    dc.constants.O_CREAT,432);try{await r.writeFile(Me(e).padEnd(NR)),n&&await r.sync()}finally{await r.close()}n&&await Se(t)}async function _o(t){v.existsSync((0,hn.join)(
-    t,To))&&await Oe((0,hn.join)(t,To),!1)}async function No(t,e){let n=yn(t);if(!n||!e.base||e.increments.length===0)return;let{base:r,size:s,epoch:o,id:i,offset:a,
+    e)?{format:"snapshot",path:e}:{format:"append-only",path:t}}async function Br(t,e,n){let r=(0,fe.join)(t,"redis"),s=_o(o=>(0,fe.join)(r,n+o));return await v.rename(
+    (0,fe.join)(r,e),s),await Se(r),s}async function Rt(t,e){await v.rm(await Br(t,e,`temp-${(0,xf.randomUUID)()}.aof`),{recursive:!0,force:!0})}function _o(t){let e=t(
+    "");for(let n=2;v.existsSync(e);n++)e=t(`-${n}`);return e}var dc=require("node:fs"),hn=require("node:path");var No="redis.received",CR=512;function yn(t){return Ce(ge((0,hn.join)(t,No)))}async function Pf(t,e,n){let r=await v.open((0,hn.join)(t,No),dc.constants.O_WRONLY|
+    dc.constants.O_CREAT,432);try{await r.writeFile(Me(e).padEnd(CR)),n&&await r.sync()}finally{await r.close()}n&&await Se(t)}async function Co(t){v.existsSync((0,hn.join)(
+    t,No))&&await Oe((0,hn.join)(t,No),!1)}async function Lo(t,e){let n=yn(t);if(!n||!e.base||e.increments.length===0)return;let{base:r,size:s,epoch:o,id:i,offset:a,
     since:d}=n,c={epoch:o,id:i,offset:a,since:d};if((0,hn.basename)(e.base)!==r)return{...c,bounds:{min:c.offset}};let l=e.increments.reduce((p,{end:f})=>p+f,(await v.
-    stat(e.base)).size);if(l===s)return c;let u=l>s?{min:c.offset}:{min:0,max:c.offset};return{...c,offset:c.offset+l-s,bounds:u}}var ee=require("node:path");var If=require("node:fs/promises"),Ur=require("node:path");async function Tf(t){await jf(t,{files:await cc(t)})}async function _f(t){let e=(0,Ur.join)(t,"redis");await v.rm((0,Ur.join)(e,de),{force:!0});let{bavail:n,bsize:r}=await(0,If.statfs)(
-    e);return n*r}function Nf(t,e){return jf(t,{reason:e})}async function Cf(t){v.existsSync(Ir(t))&&await Oe(Ir(t),!1)}async function Lf(t,e){let{files:n,reason:r}=Ff(
+    stat(e.base)).size);if(l===s)return c;let u=l>s?{min:c.offset}:{min:0,max:c.offset};return{...c,offset:c.offset+l-s,bounds:u}}var ee=require("node:path");var If=require("node:fs/promises"),Hr=require("node:path");async function Tf(t){await jf(t,{files:await cc(t)})}async function _f(t){let e=(0,Hr.join)(t,"redis");await v.rm((0,Hr.join)(e,de),{force:!0});let{bavail:n,bsize:r}=await(0,If.statfs)(
+    e);return n*r}function Nf(t,e){return jf(t,{reason:e})}async function Cf(t){v.existsSync(_r(t))&&await Oe(_r(t),!1)}async function Lf(t,e){let{files:n,reason:r}=Ff(
     t);if(!n)return{whyNoSnapshot:r};if(n!==await cc(t).catch(()=>""))return{whyNoSnapshot:"the data files have changed since the server stopped"};let{fault:s,snapshot:o}=await ke(
     lc(t),e);return s===void 0?{snapshot:o}:{whyNoSnapshot:"this engine cannot read the snapshot"}}async function Df(t,e){let{files:n}=Ff(t),r=lc(t);if(!(!n||!v.existsSync(
-    r.path))&&!(!e&&n===await cc(t).catch(()=>"")))return Vn(t,"replaced-last-snapshot",r)}function Ff(t){return Ce(I(Ir(t)))??{}}function jf(t,e){return Q(Ir(t),Me(
-    e))}async function cc(t){let e=await $e({format:"append-only",path:(0,Ur.join)(t,"redis",ie)});return`${await $e(lc(t))} ${e}`}function lc(t){return{format:"sna\
-    pshot",path:(0,Ur.join)(t,"redis",de)}}function Co(t){let e=t?.writer;return e?.role==="standby"&&!e.migration?e.follows:void 0}async function Br(t,e){let n=yn(t)?.markId;if(n===void 0||e?.format!=="\
-    append-only")return;let{position:r}=await ke(e,"",n);return r.epoch>0?r:void 0}var CR=65536,LR=/^temp-.*\.(rdb|aof|manifest)$/,DR=8*2**20,Lo=`${ie}.salvaged`,$f=`${de}.superseded`,gn="appendonly.aof.1.base.rdb",Sn="appendonly.aof.1.incr.ao\
+    r.path))&&!(!e&&n===await cc(t).catch(()=>"")))return Vn(t,"replaced-last-snapshot",r)}function Ff(t){return Ce(I(_r(t)))??{}}function jf(t,e){return Q(_r(t),Me(
+    e))}async function cc(t){let e=await $e({format:"append-only",path:(0,Hr.join)(t,"redis",ie)});return`${await $e(lc(t))} ${e}`}function lc(t){return{format:"sna\
+    pshot",path:(0,Hr.join)(t,"redis",de)}}function Do(t){let e=t?.writer;return e?.role==="standby"&&!e.migration?e.follows:void 0}async function Vr(t,e){let n=yn(t)?.markId;if(n===void 0||e?.format!=="\
+    append-only")return;let{position:r}=await ke(e,"",n);return r.epoch>0?r:void 0}var LR=65536,DR=/^temp-.*\.(rdb|aof|manifest)$/,FR=8*2**20,Fo=`${ie}.salvaged`,$f=`${de}.superseded`,gn="appendonly.aof.1.base.rdb",Sn="appendonly.aof.1.incr.ao\
     f",Gn=class{constructor(e,n,r=!1,s=()=>{}){this.dataDir=e;this.persistent=n;this.snapshots=r;this.log=s;this.dir=(0,ee.join)(e,"redis"),this.aofDir=(0,ee.join)(
     this.dir,ie)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await uc(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{
     checked:s,...o}=await this.check(e,n,r),{fault:i,repair:a}=o.data;if(this.inspected=o.fingerprint,s&&a&&!i&&await this.removeTornTails(s,a),!s||this.snapshots||
     s.base===(0,ee.join)(this.dir,de))return o;let d=await Df(this.dataDir,i!==void 0&&!o.data.foreign);d&&this.log(g("files-kept",{folder:d}));let c=s.base&&!i?(await v.
-    stat(s.base)).size:0,l=s.increments.reduce((u,{size:p})=>u+p,c)>=DR||void 0;return{...o,data:{...o.data,isLarge:l,...await Lf(this.dataDir,e)}}}async read(e,n,r){
+    stat(s.base)).size:0,l=s.increments.reduce((u,{size:p})=>u+p,c)>=FR||void 0;return{...o,data:{...o.data,isLarge:l,...await Lf(this.dataDir,e)}}}async read(e,n,r){
     let s=(0,ee.join)(this.aofDir,he);for(;;){let o=ge(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),ge(s)===o)return i}}async prepareStart(e,n,r=!1){if(!this.
-    persistent)return[];await Cf(this.dataDir);let s=(0,ee.join)(this.dir,Lo),o=v.existsSync(s),i=await ce(this.dataDir);i?.format!=="append-only"&&await v.rm(this.
+    persistent)return[];await Cf(this.dataDir);let s=(0,ee.join)(this.dir,Fo),o=v.existsSync(s),i=await ce(this.dataDir);i?.format!=="append-only"&&await v.rm(this.
     aofDir,{recursive:!0,force:!0});let a=i&&e.fault!==void 0&&await $e(i)===this.inspected,d=e.there&&e.fault===void 0;i&&(o||a)?await this.setAside(i,e.there):i?.
     format==="snapshot"&&(!this.snapshots||r)&&d&&await this.convertSnapshot(i.path),o&&(await v.rename(s,this.aofDir),await Se(this.dir),this.log(g("data-salvaged",
     {files:this.aofDir})));let c=!this.snapshots||v.existsSync(this.aofDir),l=un(this.dataDir);v.existsSync(l)===c&&await Oe(l,!c);let u=(0,ee.join)(this.dir,de);return n&&
@@ -484,44 +484,44 @@ data:
     this.log(g("data-converted",{from:ie,to:de}))}damagedSource(){return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,ee.join)(this.
     dir,`${de}.damaged`)}].find(({path:n})=>v.existsSync(n))}async restoreSetAside(){let e=this.damagedSource();if(!e||!v.existsSync(Fe(this.dataDir,"incomplete")))
     return;let n=e.path.replace(/\.damaged$/,"");return await v.rm(this.aofDir,{recursive:!0,force:!0}),await v.rename(e.path,n),await Se(this.dir),n}async check(e,n,r){
-    let s=v.existsSync(Fe(this.dataDir,"incomplete")),o=this.persistent?await ce(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Cr,...await this.checkSetAside(
+    let s=v.existsSync(Fe(this.dataDir,"incomplete")),o=this.persistent?await ce(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Dr,...await this.checkSetAside(
     r)},fingerprint:""};let i=await $e(o),a=n&&(n.fingerprint??i)===i,d=await ke(o,e,r,a),c=`the data files could not be loaded (exit status ${n?.status}; see the l\
     og of the redis container)`,{foreign:l,fault:u=a?c:void 0}=d,p=o.format==="append-only"?ge(Fe(this.dataDir,"outdated")):void 0,f=Fn(d.base&&(0,ee.basename)(d.base))>
-    Fn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,S=y?d.position:Cr,w=this.repairOf(o,d),A=o.format==="snapshot"||void 0,b={there:y,position:S,isSnapshot:A,outdated:m,repair:w,
-    fault:u,foreign:l,...!y&&await this.checkSetAside(r)},R=y?await No(this.dataDir,d):void 0,O=R&&{...R,sourceMark:await Br(this.dataDir,o)};return{data:{...b,...O&&
+    Fn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,S=y?d.position:Dr,w=this.repairOf(o,d),A=o.format==="snapshot"||void 0,b={there:y,position:S,isSnapshot:A,outdated:m,repair:w,
+    fault:u,foreign:l,...!y&&await this.checkSetAside(r)},R=y?await Lo(this.dataDir,d):void 0,O=R&&{...R,sourceMark:await Vr(this.dataDir,o)};return{data:{...b,...O&&
     {received:O}},fingerprint:i,checked:d}}async checkSetAside(e){let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await ke(n,"",e)).position}:
     {}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.snapshots&&!v.existsSync(un(this.dataDir)))return"shortened";let r=ge(ln(this.dataDir));return r===void 0?
     n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){await Q(ln(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&i===0)
     continue;let a=(0,ee.join)(this.aofDir,r),d=o<s?(0,ee.join)(this.dir,`${r}.${o}-${s}.torn`):void 0;d&&await Q(d,at(a,{start:o,end:s})),await Oe((0,ee.join)(this.
-    aofDir,Fr),!1);let c=await v.open(a,"r+");try{await c.truncate(o),await c.sync()}finally{await c.close()}this.log(g("data-repaired",{files:r,removedBytes:s-o,keptIn:d,
+    aofDir,$r),!1);let c=await v.open(a,"r+");try{await c.truncate(o),await c.sync()}finally{await c.close()}this.log(g("data-repaired",{files:r,removedBytes:s-o,keptIn:d,
     lostBytes:i}))}}async setAside({path:e},n){let r=n?"damaged":"incomplete";for(let s of[ie,de]){let o=i=>(0,ee.join)(this.dir,`${s}${i}.${r}`);n?v.existsSync(o(""))&&
-    await v.rename(o(""),Io(o)):await v.rm(o(""),{recursive:!0,force:!0})}await v.rename(e,`${e}.${r}`),await v.rm(Fe(this.dataDir,"outdated"),{force:!0}),this.log(
+    await v.rename(o(""),_o(o)):await v.rm(o(""),{recursive:!0,force:!0})}await v.rename(e,`${e}.${r}`),await v.rm(Fe(this.dataDir,"outdated"),{force:!0}),this.log(
     g("data-moved-aside",{files:`${e}.${r}`,reason:"unreadable"}))}async convertSnapshot(e){await Oe(Fe(this.dataDir,"outdated"),!1),await Bt(this.aofDir,async n=>{
-    await Pr(e,(0,ee.join)(n,gn)),await Q((0,ee.join)(n,Sn),""),await Q((0,ee.join)(n,he),jn({base:gn,increments:[Sn]}))}),await v.rm(e),this.log(g("data-converted",
-    {from:de,to:ie}))}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await v.readdir(n).catch(()=>[])){let s=r===Lo||!this.persistent&&
-    n===this.dir&&r===de;if(!LR.test(r)&&!s)continue;let o=(0,ee.join)(n,r),{size:i}=await v.stat(o).catch(()=>({size:0}));await v.rm(o,{recursive:!0,force:!0}),e.push(
+    await Tr(e,(0,ee.join)(n,gn)),await Q((0,ee.join)(n,Sn),""),await Q((0,ee.join)(n,he),jn({base:gn,increments:[Sn]}))}),await v.rm(e),this.log(g("data-converted",
+    {from:de,to:ie}))}async removeLeftovers(){let e=[];for(let n of[this.dir,this.aofDir])for(let r of await v.readdir(n).catch(()=>[])){let s=r===Fo||!this.persistent&&
+    n===this.dir&&r===de;if(!DR.test(r)&&!s)continue;let o=(0,ee.join)(n,r),{size:i}=await v.stat(o).catch(()=>({size:0}));await v.rm(o,{recursive:!0,force:!0}),e.push(
     `${r}(${i})`)}e.length>0&&this.log(g("temp-files-removed",{files:e.join(",")}))}};async function uc(t){let e=(0,ee.join)(t,".room");try{await v.mkdir(t,{recursive:!0,
-    mode:448});let n=await v.open(e,"w");await n.writeFile(Buffer.alloc(CR)).finally(()=>n.close())}catch(n){let{code:r}=n;throw new Error(`volume: ${t} cannot be w\
-    ritten by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and not full`)}finally{await v.rm(e,{force:!0}).catch(()=>{})}}var Do=`${ie}.staged`;function Wf(t,e){return Bt((0,Et.join)(t,"redis",Do),e)}function Hr(t){return v.existsSync((0,Et.join)(t,"redis",Do))}async function Fo(t){
-    Hr(t)&&await Rt(t,Do)}async function Uf(t,e,n){let r=(0,Et.join)(t,"redis"),s=e.there&&e.fault===void 0?await ce(t):void 0,o=s&&await Vn(t,`replaced-in-epoch-${n}`);
-    if(await Q(ln(t),"shortened"),await _o(t),s)for(let i of[s.format==="snapshot"?ie:de,(0,Et.basename)(s.path)])v.existsSync((0,Et.join)(r,i))&&await Rt(t,i);return await v.
-    rename((0,Et.join)(r,Do),(0,Et.join)(r,Lo)),o}function jo({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
-    The ${e.keys===void 0?"data":FR(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function FR(t){return t===1?"1 key":`${t} keys`}function h(t,e,n=jR){return{memory:t,orders:[],needs:n,why:e}}var jR={};function Vr(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
-    return`${jo({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
+    mode:448});let n=await v.open(e,"w");await n.writeFile(Buffer.alloc(LR)).finally(()=>n.close())}catch(n){let{code:r}=n;throw new Error(`volume: ${t} cannot be w\
+    ritten by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and not full`)}finally{await v.rm(e,{force:!0}).catch(()=>{})}}var jo=`${ie}.staged`;function Wf(t,e){return Bt((0,Et.join)(t,"redis",jo),e)}function qr(t){return v.existsSync((0,Et.join)(t,"redis",jo))}async function $o(t){
+    qr(t)&&await Rt(t,jo)}async function Uf(t,e,n){let r=(0,Et.join)(t,"redis"),s=e.there&&e.fault===void 0?await ce(t):void 0,o=s&&await Vn(t,`replaced-in-epoch-${n}`);
+    if(await Q(ln(t),"shortened"),await Co(t),s)for(let i of[s.format==="snapshot"?ie:de,(0,Et.basename)(s.path)])v.existsSync((0,Et.join)(r,i))&&await Rt(t,i);return await v.
+    rename((0,Et.join)(r,jo),(0,Et.join)(r,Fo)),o}function Wo({kept:t,destroyed:e}){if(e.keys===0||(t.keys??0)>0)return;let n=t.keys===0?`${t.name} is empty`:`the keys of ${t.name} could not be counted`;return`\
+    The ${e.keys===void 0?"data":jR(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function jR(t){return t===1?"1 key":`${t} keys`}function h(t,e,n=$R){return{memory:t,orders:[],needs:n,why:e}}var $R={};function Gr(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
+    return`${Wo({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
     erver that has data."}function vn(t){let e=bt(t);return e?!e.isStaged||t.server.state==="waiting":t.promoteOrdered}function Bf(t){if(x(t))return t.override?t.plan.
     ordinal:N(t).find(({hasOverride:e})=>e)?.ordinal}function Hf(t,e){if(!vn(t))return!1;if(bt(t)?.loadsCopy)return!e.position?.stream;if(qf(t,e)!==void 0)return!1;
     if(t.override?.loadsCopy)return!0;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.position?.epoch!==0||!N(t).some(n)}function Vf(t,e){let n=t.
     promoteOrdered&&!e.isPreparing?qf(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");let r=[g("order-refused",{order:"promote"},n)];return{...h(
-    void 0,n),orders:[{do:"forget-promote"}],log:r}}function qf(t,e){return Vr(e,N(t),t.override?.acceptsEmpty||!x(t))}var pc=3e4,$R=36e4;function We(t){return(0,Gf.join)(t,"override.json")}function Yf(t,e){return In(We(t),Me(e))}var $o=class{constructor(e,n,r){this.settings=e;this.
+    void 0,n),orders:[{do:"forget-promote"}],log:r}}function qf(t,e){return Gr(e,N(t),t.override?.acceptsEmpty||!x(t))}var pc=3e4,WR=36e4;function We(t){return(0,Gf.join)(t,"override.json")}function Yf(t,e){return In(We(t),Me(e))}var Uo=class{constructor(e,n,r){this.settings=e;this.
     log=n;this.onClosed=r}settings;log;onClosed;request;restartedAt=0;poll(){let e=this.request;this.request=Ce(I(We(this.settings.runDir))),e&&!this.request&&this.
     onClosed(),!e&&this.request&&this.log(g("promote",{},"An operator has chosen this server."))}review(e,n,r=Date.now()){let{request:s,settings:o}=this;if(!s||!n)return;
     let i=[n,...Y(e)].map(({term:u})=>u),a=({epoch:u,master:p,isWritable:f})=>f&&p!==void 0&&u>s.epoch,d=[e.epochRecord?.term??n.term,...i].find(a)?.master;if(d===n.
     ordinal)return this.close();if(d!==void 0)return this.close(`Server ${d} has become the master.`);let l=n.isPreparing&&n.ballot.isWritable?void 0:this.whyObsolete(
-    s,e,n,r);return l?this.close(l):{...s,isStaged:Hr(o.dataDir)}}whyObsolete(e,n,r,s){let o=[...n.agents.keys()].find(c=>!e.agents.includes(c));if(o!==void 0)return`\
+    s,e,n,r);return l?this.close(l):{...s,isStaged:qr(o.dataDir)}}whyObsolete(e,n,r,s){let o=[...n.agents.keys()].find(c=>!e.agents.includes(c));if(o!==void 0)return`\
     Server ${o} has returned.`;let i=x(n)?void 0:E(n);return i&&i.replicationId!==e.replicationId?"The server has restarted or synced.":(e.loadsCopy&&r.server==="do\
-    wn"&&s-e.unixMs<$R&&(this.restartedAt=s),Math.abs(s-Math.max(e.unixMs,this.restartedAt))>=pc?"No election was possible.":e.loadsCopy?void 0:Vr(r,Y(n),e.acceptsEmpty))}close(e){
-    H(We(this.settings.runDir)),this.request=void 0,this.onClosed(),e&&this.log(g("order-refused",{order:"promote"},e))}};var om=require("node:crypto"),vc=require("node:path");var Kf=require("node:crypto");var WR=/<([a-z][a-z-]*)>/g;function fc(t,e,n){let r=c=>new Error(`${t} in the ConfigMap ${c}. Apply the manifests without changes to that file.`),s=new Map(Object.entries(n).filter(([,c])=>c!==
-    void 0)),o=new Set(s.keys()),i=e.replace(/^\s*#.*$/gm,"").replace(WR,(c,l)=>{if(!s.has(l))throw r(`has the placeholder ${c}, for which the agent has no value`);
+    wn"&&s-e.unixMs<WR&&(this.restartedAt=s),Math.abs(s-Math.max(e.unixMs,this.restartedAt))>=pc?"No election was possible.":e.loadsCopy?void 0:Gr(r,Y(n),e.acceptsEmpty))}close(e){
+    H(We(this.settings.runDir)),this.request=void 0,this.onClosed(),e&&this.log(g("order-refused",{order:"promote"},e))}};var om=require("node:crypto"),vc=require("node:path");var Kf=require("node:crypto");var UR=/<([a-z][a-z-]*)>/g;function fc(t,e,n){let r=c=>new Error(`${t} in the ConfigMap ${c}. Apply the manifests without changes to that file.`),s=new Map(Object.entries(n).filter(([,c])=>c!==
+    void 0)),o=new Set(s.keys()),i=e.replace(/^\s*#.*$/gm,"").replace(UR,(c,l)=>{if(!s.has(l))throw r(`has the placeholder ${c}, for which the agent has no value`);
     return o.delete(l),[s.get(l)].flat().join(`
     `)}),[a]=o;if(a!==void 0)throw r(`lacks the line with <${a}>`);return`${i.split(`
     `).filter(c=>c!=="").join(`
@@ -532,22 +532,22 @@ data:
     ...hc("server",t.serverLogin),"announced-port":n,"gateway-socket":At(t.socket),"sentinel-id":d[a.indexOf(s)],"master-address":o,"master-port":r,"config-epoch":t.
     configEpoch,"leader-epoch":t.leaderEpoch,"current-epoch":t.currentEpoch,"known-replicas":i.filter(u=>u!==o).map(u=>`sentinel known-replica ${e} ${u} ${r}`),"kno\
     wn-sentinels":a.flatMap((u,p)=>u===s?[]:`sentinel known-sentinel ${e} ${u} ${n} ${d[p]}`)});return c===void 0?l:`${l}sentinel down-after-milliseconds ${e} ${c}
-    `}function Wo(...t){return(0,Kf.createHash)("sha1").update(t.join("/")).digest("hex")}function Uo(t,e){let n,r={configEpoch:0,leaderEpoch:0,currentEpoch:0};for(let s of(t??
+    `}function Bo(...t){return(0,Kf.createHash)("sha1").update(t.join("/")).digest("hex")}function Ho(t,e){let n,r={configEpoch:0,leaderEpoch:0,currentEpoch:0};for(let s of(t??
     "").split(`
     `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r.currentEpoch=mc(a[0]):i==="config-epoch"&&a[0]===
     e?r.configEpoch=mc(a[1]):i==="leader-epoch"&&a[0]===e&&(r.leaderEpoch=mc(a[1])))}return{master:n,...r}}function mc(t){return t!==void 0&&/^\d+$/.test(t)&&Number(
     t)<Tn(Date.now())?Number(t):0}function hc(t,{user:e,password:n}){return{[`${t}-user`]:e,[`${t}-password`]:At(n)}}function Jf(t,e){let{bind:n,port:r,dir:s,me:o,auth:i,
-    tls:a}=e;return{"bind-addresses":n,...a?UR(t,r,a):{port:r},"own-address":o,"data-directory":At(s),password:i.password===void 0?void 0:At(i.password),"acl-users":i.
-    userLines}}function UR(t,e,n){let r=n.transition?.[t],s=Object.entries(gc(n.dir)).map(([o,i])=>[o,At(i)]);return{port:r?.plain,"tls-port":r?.tls??e,...Object.fromEntries(
+    tls:a}=e;return{"bind-addresses":n,...a?BR(t,r,a):{port:r},"own-address":o,"data-directory":At(s),password:i.password===void 0?void 0:At(i.password),"acl-users":i.
+    userLines}}function BR(t,e,n){let r=n.transition?.[t],s=Object.entries(gc(n.dir)).map(([o,i])=>[o,At(i)]);return{port:r?.plain,"tls-port":r?.tls??e,...Object.fromEntries(
     s)}}function gc(t){return{"tls-cert-file":`${t}/${ne.cert}`,"tls-key-file":`${t}/${ne.key}`,"tls-ca-cert-file":`${t}/${ne.ca}`}}function At(t){return`"${t.replace(
     /[\\"]/g,"\\$&")}"`}var Qf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","latency-tracking":"yes",
     "maxmemory-policy":"noeviction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","rep\
-    l-backlog-ttl":"3600"},Yn="propagation-error-behavior";function Bo(t){return t?"ignore":"panic-on-replicas"}function Zf(t){return t===Yn||Object.hasOwn(Qf,t)}var em="\
+    l-backlog-ttl":"3600"},Yn="propagation-error-behavior";function Vo(t){return t?"ignore":"panic-on-replicas"}function Zf(t){return t===Yn||Object.hasOwn(Qf,t)}var em="\
     down-after-milliseconds";function tm(t){let e=new Map(Object.entries(Qf));for(let[,n="",r=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))e.has(n)&&e.set(n,r.toLowerCase());
     return e}function nm(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;for(let[,s="",o=""]of t.matchAll(r))
-    n.set(s,o);return n}function qr(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Sc="agent:local",BR="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",HR={redis:["+ping","+psync","+replconf"],valkey:["+ping","+psync",
-    "+sync","+replconf"]},VR="replica:backing-off",im="local-password",rm=3e3,sm=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function am(t){let e=(0,om.randomBytes)(
-    24).toString("hex");return q((0,vc.join)(t,im),e),`user ${Sc} on #${it(e)} ${BR}`}var Ho=class{constructor(e,n){this.context=e;this.currentLogin=n;let{local:r,passwordsDir:s}=e.
+    n.set(s,o);return n}function Yr(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Sc="agent:local",HR="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",VR={redis:["+ping","+psync","+replconf"],valkey:["+ping","+psync",
+    "+sync","+replconf"]},qR="replica:backing-off",im="local-password",rm=3e3,sm=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function am(t){let e=(0,om.randomBytes)(
+    24).toString("hex");return q((0,vc.join)(t,im),e),`user ${Sc} on #${it(e)} ${HR}`}var qo=class{constructor(e,n){this.context=e;this.currentLogin=n;let{local:r,passwordsDir:s}=e.
     settings;this.link=new Ae({...dn(e,r,"role"),keys:{user:Sc,get used(){return I((0,vc.join)(s,im))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],
     ()=>{}))})}context;currentLogin;link;changes=0;usedLogin;loadEndedOn;get isLoginOutdated(){let{epoch:e,requiredLineage:n}=this.currentLogin();return this.usedLogin?.
     epoch===e&&this.usedLogin.requiredLineage!==n}setRole({role:e,master:n,wasMaster:r},s){let{plan:o,settings:i}=this.context,a=r?[sm]:[],{epoch:d}=this.currentLogin(),
@@ -558,124 +558,124 @@ data:
     if(!e)return this.send([this.detach()],r);let s=++this.changes;if(!await n()||s!==this.changes)return r("refused");let{user:o,password:i}=pe("replication",this.
     context.passwords.used),a=["CONFIG","SET","masteruser",o,"masterauth",i];this.send([a,["REPLICAOF",e.host,String(e.port)]],r)}login({epoch:e,isHeld:n}){let{plan:r,
     passwords:s}=this.context,o=ue(s.used,"replication"),i=this.replicaUser(r.isDurable?e:"any",this.currentLogin().requiredLineage);return["CONFIG","SET","masterus\
-    er",n?VR:i,"masterauth",o]}replicaUser(e,n){let{namespace:r,topology:s}=this.context.settings;return`replica:epoch-${e}:${r}/${s}${n?`:${n}`:""}`}replicaUsers(e){
+    er",n?qR:i,"masterauth",o]}replicaUser(e,n){let{namespace:r,topology:s}=this.context.settings;return`replica:epoch-${e}:${r}/${s}${n?`:${n}`:""}`}replicaUsers(e){
     return[this.replicaUser(e,this.currentLogin().lineage),this.replicaUser(e)]}detach(){return["REPLICAOF",this.context.plan.me,String(yc)]}admitReplicas(e){let{used:n,
-    accepted:r}=this.context.passwords,s=[n,r].flatMap(o=>o?`#${it(ue(o,"replication"))}`:[]);return["ACL","SETUSER",e,"on","resetpass",...s,...HR[this.context.settings.
-    engine]]}send(e,n,r=!1){this.changes++;let s=["CONFIG","SET",Yn,Bo(r)],o=[["CLIENT","KILL","USER",Sc,"SKIPME","yes"],s,...e],i=e.some(([a])=>a==="REPLICAOF");this.
+    accepted:r}=this.context.passwords,s=[n,r].flatMap(o=>o?`#${it(ue(o,"replication"))}`:[]);return["ACL","SETUSER",e,"on","resetpass",...s,...VR[this.context.settings.
+    engine]]}send(e,n,r=!1){this.changes++;let s=["CONFIG","SET",Yn,Vo(r)],o=[["CLIENT","KILL","USER",Sc,"SKIPME","yes"],s,...e],i=e.some(([a])=>a==="REPLICAOF");this.
     link.runAll(o,rm).then(a=>a&&(!i||this.endLoad())).then(a=>n(a?"done":"failed"))}async endLoad(){let e=this.link.connectedSince;if(e===void 0)return!1;if(e===this.
-    loadEndedOn)return!0;let n=await this.link.runAll([this.context.accounts.afterLoadCommand()],rm);return n&&(this.loadEndedOn=e),n}};var qR=500;function cm(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(Vo,"the server is not waiting to start");let{startedAt:i=-1/0}=e;if(i>=
-    r.since&&s-i<5e3)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(Vo,`${o.fault}`);let a=n&&!bt(t)?GR(t,n):void 0,d=o.there&&o.fault!==
-    void 0&&n?.choice?.position.epoch!==0;if(!n||!(on(n)&&!d||a!==void 0||!x(t)))return{...h(Vo,wc,{servers:200,sentinels:200}),again:200};let c=P(t.servers.get(a??
-    ""),s-j);if(a!==void 0&&o.snapshot&&!c&&s-r.since<qR)return{...h(Vo,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:
-    KR(t,c),p=lt(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,
+    loadEndedOn)return!0;let n=await this.link.runAll([this.context.accounts.afterLoadCommand()],rm);return n&&(this.loadEndedOn=e),n}};var GR=500;function cm(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(Go,"the server is not waiting to start");let{startedAt:i=-1/0}=e;if(i>=
+    r.since&&s-i<5e3)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(Go,`${o.fault}`);let a=n&&!bt(t)?YR(t,n):void 0,d=o.there&&o.fault!==
+    void 0&&n?.choice?.position.epoch!==0;if(!n||!(on(n)&&!d||a!==void 0||!x(t)))return{...h(Go,wc,{servers:200,sentinels:200}),again:200};let c=P(t.servers.get(a??
+    ""),s-j);if(a!==void 0&&o.snapshot&&!c&&s-r.since<GR)return{...h(Go,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:
+    XR(t,c),p=lt(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,
     movedAside:o.fault&&`damaged-file (${o.fault})`},m=[on(n)?g("start-master",f):g("start-replica",{master:a,...f})];return u!==void 0&&m.push(g("full-sync-needed",
-    {},u)),{...h({startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var wc="there is no master yet",Vo={};function GR(t,e){let n=an(e)?.master,r=C(t,
-    n);if(r===void 0||n===e.ordinal)return;let s=P(t.servers.get(r),t.now-j);return L(t,n)?.isLeading||s?.role==="master"?r:void 0}var YR=1e3,dm=50,bc="the replica \
+    {},u)),{...h({startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var wc="there is no master yet",Go={};function YR(t,e){let n=an(e)?.master,r=C(t,
+    n);if(r===void 0||n===e.ordinal)return;let s=P(t.servers.get(r),t.now-j);return L(t,n)?.isLeading||s?.role==="master"?r:void 0}var KR=1e3,dm=50,bc="the replica \
     had skipped a replicated command";function lm(t,e){let n=E(t);return x(t)?n?.role==="master"?"the server stopped as the master":!n?.isOnDisk||n.loading||n.syncing||
     n.streamOffset===void 0?"the server stopped before it had synced and written its AOF, or its AOF was disabled":t.divergedRun===t.server.run?"a client had made t\
-    he replica writable":e?.skipped?bc:N(t).some(({server:s,canServe:o})=>s==="running"&&o)?void 0:"no other server kept running":"the topology was read-only"}function KR(t,e){
+    he replica writable":e?.skipped?bc:N(t).some(({server:s,canServe:o})=>s==="running"&&o)?void 0:"no other server kept running":"the topology was read-only"}function XR(t,e){
     let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!x(t)||!lt(t))return{};let o=r;return n&&e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+
     1<(e.backlogStart??1/0)&&(o="the master's backlog no longer has the missed writes. Raise replicationBacklog"):o="the master has restarted, or has changed more t\
-    han once, since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function Gr(t,e){return e!==void 0&&Qe(t)&&E(
-    t)?.linkDownMs===1/0}function qo(t,e){let n=E(t);return e?.substitute==="nothing"&&e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function um(t,e){
-    let n=E(t);if(!e||!n)return h(e,"no AOF is waiting to be enabled");if(qo(t,e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...h(e,"a client has over\
+    han once, since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function Kr(t,e){return e!==void 0&&Qe(t)&&E(
+    t)?.linkDownMs===1/0}function Yo(t,e){let n=E(t);return e?.substitute==="nothing"&&e.enabledAt===void 0&&n?.hasStoppedAof===!1&&n.streamOffset===void 0}function um(t,e){
+    let n=E(t);if(!e||!n)return h(e,"no AOF is waiting to be enabled");if(Yo(t,e)){let d=[{do:"set-fact",fact:"outdated",holds:!0}];return{...h(e,"a client has over\
     written the AOF"),orders:d}}if(!n.hasStoppedAof)return h(void 0,"the AOF is enabled");let{substitute:r,enabledAt:s=-1/0}=e;if(n.syncing&&r==="snapshot"){let d=[
     g("full-sync-needed",{},"the master has refused a partial resync. Its log has the reason")];return{...h({substitute:"nothing"},"receiving a full sync"),log:d}}if(n.
-    loading||n.streamOffset===void 0)return h(e,"waiting for the first sync",{own:dm});let o=t.now-s>=YR,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:
-    e;return{...h(a,"enabling the AOF",{own:dm}),orders:i}}var pm=2**20,XR=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,fm="the server was killed before it had saved a snapshot. If that happens in every update, r\
-    aise pod.terminationGracePeriod",Go=class{constructor(e,n,r){this.context=e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requestedToken;async request(e){
+    loading||n.streamOffset===void 0)return h(e,"waiting for the first sync",{own:dm});let o=t.now-s>=KR,i=o?[{do:"enable-aof"}]:[],a=o?{substitute:r,enabledAt:t.now}:
+    e;return{...h(a,"enabling the AOF",{own:dm}),orders:i}}var pm=2**20,zR=/subexpiry=[1-9]|^cmdstat_h(p?expire|setex|getex)/m,fm="the server was killed before it had saved a snapshot. If that happens in every update, r\
+    aise pod.terminationGracePeriod",Ko=class{constructor(e,n,r){this.context=e;this.servers=n;this.lifecycle=r}context;servers;lifecycle;requestedToken;async request(e){
     let{settings:n,log:r}=this.context,s=this.lifecycle.redis.runningToken;if(!n.persistent||n.snapshots||s===void 0)return;let o=e??await this.configure(s);o!==void 0&&
     r(g("snapshot-skipped",{},o)),await Nf(n.dataDir,o??fm)}async finish(){let{settings:e,log:n}=this.context;if(this.requestedToken){if(!this.lifecycle.hasExitedCleanly(
     this.requestedToken))return n(g("snapshot-skipped",{},fm));await Tf(e.dataDir),n(g("snapshot-saved"))}}async configure(e){let n=await this.send(["INFO","memory",
-    "replication","keyspace","commandstats"]);if(n.kind!=="reply")return`INFO failed: ${Ne(n)}`;if(this.context.settings.engine==="redis"&&XR.test(String(n.reply)))
+    "replication","keyspace","commandstats"]);if(n.kind!=="reply")return`INFO failed: ${Ne(n)}`;if(this.context.settings.engine==="redis"&&zR.test(String(n.reply)))
     return"hash fields have TTLs, and Redis can lose late changes to such fields";let r=z(String(n.reply)),s=await _f(this.context.settings.dataDir),[o,i]=[Number(r.
     get("used_memory"))/pm,s/pm];if(i<o)return`a snapshot needs up to ${Math.ceil(o)} MiB, but the volume has ${Math.floor(i)} MiB free. Enlarge the volume`;let a=await this.
     send(["CONFIG","SET","shutdown-on-sigterm","save"]);if(a.kind!=="reply")return`CONFIG SET failed: ${Ne(a)}`;this.requestedToken=e}async send(e){return this.servers.
-    link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var Kn=require("node:crypto"),ym=require("node:events"),Xo=require("node:net"),gm=require("node:tls");var mm=require("node:tls"),zR=22,JR=4e3;function Yo(t,e,n){let r=setTimeout(()=>t.destroy(),JR).unref();t.on("error",()=>{}),t.once("data",s=>{clearTimeout(r),t.
-    pause().unshift(s);let o=s[0]===zR,i=o?new mm.TLSSocket(t,{isServer:!0,secureContext:e}):t.resume();n(i,o)})}var QR=200,ZR=4e3,eE=16384,Sm=256,hm=16,tE=/^[0-9a-f]{32}$/,Ko=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new J(wt);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){
-    this.server=(0,Xo.createServer)({noDelay:!0},n=>this.accept(n)),this.server.maxConnections=Sm,await(0,ym.once)(this.server.listen({port:this.props.port,host:e}),
+    link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var Kn=require("node:crypto"),ym=require("node:events"),Jo=require("node:net"),gm=require("node:tls");var mm=require("node:tls"),JR=22,QR=4e3;function Xo(t,e,n){let r=setTimeout(()=>t.destroy(),QR).unref();t.on("error",()=>{}),t.once("data",s=>{clearTimeout(r),t.
+    pause().unshift(s);let o=s[0]===JR,i=o?new mm.TLSSocket(t,{isServer:!0,secureContext:e}):t.resume();n(i,o)})}var ZR=200,eE=4e3,tE=16384,Sm=256,hm=16,nE=/^[0-9a-f]{32}$/,zo=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new J(wt);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){
+    this.server=(0,Jo.createServer)({noDelay:!0},n=>this.accept(n)),this.server.maxConnections=Sm,await(0,ym.once)(this.server.listen({port:this.props.port,host:e}),
     "listening")}start(){for(let e of this.props.hosts.keys())this.dial(e)}tick(e){if(this.heartbeats.startIfDue(e)){for(let n of this.sessions)n.heartbeat();this.extraHeartbeat?.
     refresh()}return this.heartbeats.due}publish(e){this.payload=JSON.stringify(e),e.isLeading&&this.props.detectsNodeLoss?this.extraHeartbeat??=setTimeout(()=>this.
-    broadcast(""),go).unref():(clearTimeout(this.extraHeartbeat),this.extraHeartbeat=void 0),this.broadcast(this.payload)}close(){this.isClosed=!0,clearTimeout(this.
+    broadcast(""),vo).unref():(clearTimeout(this.extraHeartbeat),this.extraHeartbeat=void 0),this.broadcast(this.payload)}close(){this.isClosed=!0,clearTimeout(this.
     extraHeartbeat),this.server?.close();for(let{socket:e}of this.sessions)e.destroy()}broadcast(e){for(let n of this.sessions)n.send(e)}accept(e){let{tls:n}=this.props;
-    if(!n){this.open(e);return}Yo(e,n.context(),(r,s)=>{this.isClosed||!(s||n.acceptsPlaintext)?r.destroy():this.open(r)})}dial(e){if(this.isClosed)return;let n={host:this.
-    props.hosts[e],port:this.props.port},r=this.props.tls?.optionsFor(e),s=(r?(0,gm.connect)({...n,...r}):(0,Xo.connect)(n)).setNoDelay(),o=setTimeout(()=>s.connecting&&
-    s.destroy(),Er).unref();s.once("close",()=>{clearTimeout(o),setTimeout(()=>this.dial(e),QR).unref()}),this.open(s,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new Rc(
-    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=nE(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
+    if(!n){this.open(e);return}Xo(e,n.context(),(r,s)=>{this.isClosed||!(s||n.acceptsPlaintext)?r.destroy():this.open(r)})}dial(e){if(this.isClosed)return;let n={host:this.
+    props.hosts[e],port:this.props.port},r=this.props.tls?.optionsFor(e),s=(r?(0,gm.connect)({...n,...r}):(0,Jo.connect)(n)).setNoDelay(),o=setTimeout(()=>s.connecting&&
+    s.destroy(),xr).unref();s.once("close",()=>{clearTimeout(o),setTimeout(()=>this.dial(e),ZR).unref()}),this.open(s,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new Rc(
+    e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=rE(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
     o.ordinal,i),r.onReport(o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},
     Rc=class{constructor(e,n,r,s,o){this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on(
     "data",i=>{try{this.read(i)}catch{e.destroy()}}),e.write(`${this.nonce}
     `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,Kn.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;batches=new Map;send(e){
     if(this.peerNonce===void 0||!this.isDialer&&this.received===0)return;let n=this.sign(this.isDialer,this.sent++,e);this.socket.write(`${n.join(",")} ${e}
-    `)}heartbeat(){this.silentMs+=wt,this.silentMs>ZR?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
-    `);if(this.buffer=n.pop(),this.buffer.length>eE)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(tE.
+    `)}heartbeat(){this.silentMs+=wt,this.silentMs>eE?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
+    `);if(this.buffer=n.pop(),this.buffer.length>tE)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(nE.
     test(r))this.peerNonce=r,this.send(this.currentPayload());else throw new Error("expected a nonce")}readSigned(e){let n=e.indexOf(" "),r=e.slice(n+1),s=e.slice(0,
     n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,Kn.timingSafeEqual)(
     a,d))))throw new Error("the signature is invalid");this.silentMs=0,++this.received===1&&!this.isDialer&&this.send(this.currentPayload()),this.onPayload(r)}sign(e,n,r){
     if(r!=="")return this.hmacs(e,n,r);let s=this.props.passwords().join(`
     `),o=this.batches.get(e);if(o?.passwords!==s||n>=o.first+hm){let i=Array.from({length:hm},(a,d)=>this.hmacs(e,n+d,""));o={first:n,passwords:s,signatures:i},this.
     batches.set(e,o)}return o.signatures[n-o.first]}hmacs(e,n,r){let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-re\
-    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Kn.createHmac)("sha256",i).update(o).digest("base64url"))}};function nE(t,e){
+    port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Kn.createHmac)("sha256",i).update(o).digest("base64url"))}};function rE(t,e){
     let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(f=>f.size)],c=f=>m=>Number.isInteger(m)&&m>=0&&m<f,l=a.settled??
     {size:s,epoch:0};if(![o,i,l,...a.proposed].map(({epoch:f})=>f).every(c(Tn(Date.now())))||![r,l.size,...d].every(c(Sm))||!e(r))throw new Error("the report is inv\
     alid");return n}var Fm=require("node:crypto");var vm=["active","standby","demoted","fenced"];function Ec(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}function wm(t,e){
     let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function pt(t){let e=t.flatMap(n=>n?.writer??[]);
     return e.find(n=>e.every(r=>Ec(n,r)>=0))}function bm(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function Rm(t){let{version:e,role:n,term:r,
     pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function wn(t){return t?.pair!==
-    void 0}function rE({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function Ac(t){return t&&t.role!=="active"&&rE(t)?t.migration?.external:void 0}var qt="/incarnation",zo="x-signature",Yr=8192,Jo=["new","receiving","promoting","active"],Qo="A restore is replacing the topology's data. If it was interrupted\
+    void 0}function sE({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function Ac(t){return t&&t.role!=="active"&&sE(t)?t.migration?.external:void 0}var qt="/incarnation",Qo="x-signature",Xr=8192,Zo=["new","receiving","promoting","active"],ei="A restore is replacing the topology's data. If it was interrupted\
     , run 'cdkrs restore' again.";function V(t){let{phase:e,load:n,writer:r}=t??{};if(e!=="receiving"||!n?.replaces)return!1;let s=n.replaces.writer;return!r||r.role===
-    "active"||s!==void 0&&Ec(r,s)<=0}var Em="The nonce is stale: another order was accepted, or the agent has restarted.";var xm=require("node:events"),Kr=require("node:http");function Am(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
-    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var sE=128,Zo=5e3,oE=15e3,iE=8192,aE=/^(::ffff:)?127\.|^::1$/;async function Mm(t){let e={maxHeaderSize:iE,connectionsCheckingInterval:2*Zo},n=(0,Kr.createServer)(
-    e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await cE(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&lE(s,a)});return t.certificate&&
-    dE(n,t.certificate),Am(n,sE,r=>r.timeout===0),n.headersTimeout=Zo,n.requestTimeout=Zo,n.timeout=Zo,await(0,xm.once)(n.listen({port:t.port,host:t.host}),"listeni\
-    ng"),n.on("error",()=>{}),n}function dE(t,e){let[n]=t.listeners("connection"),r=s=>n?.call(t,s);t.removeAllListeners("connection").on("connection",s=>{let o=e();
-    o?Yo(s,o,r):r(s)})}function cE({get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(oE),
-    e[r.path]?.(r);if(s==="POST"&&n)return[o.remoteAddress,o.localAddress].every((d="")=>aE.test(d))?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted \
+    "active"||s!==void 0&&Ec(r,s)<=0}var Em="The nonce is stale: another order was accepted, or the agent has restarted.";var xm=require("node:events"),zr=require("node:http");function Am(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
+    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var oE=128,ti=5e3,iE=15e3,aE=8192,dE=/^(::ffff:)?127\.|^::1$/;async function Mm(t){let e={maxHeaderSize:aE,connectionsCheckingInterval:2*ti},n=(0,zr.createServer)(
+    e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await lE(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&uE(s,a)});return t.certificate&&
+    cE(n,t.certificate),Am(n,oE,r=>r.timeout===0),n.headersTimeout=ti,n.requestTimeout=ti,n.timeout=ti,await(0,xm.once)(n.listen({port:t.port,host:t.host}),"listeni\
+    ng"),n.on("error",()=>{}),n}function cE(t,e){let[n]=t.listeners("connection"),r=s=>n?.call(t,s);t.removeAllListeners("connection").on("connection",s=>{let o=e();
+    o?Xo(s,o,r):r(s)})}function lE({get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(iE),
+    e[r.path]?.(r);if(s==="POST"&&n)return[o.remoteAddress,o.localAddress].every((d="")=>dE.test(d))?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted \
     from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not fou\
-    nd; try ${Object.keys(t).join(", ")}`}}function lE(t,{status:e,body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"c\
+    nd; try ${Object.keys(t).join(", ")}`}}function uE(t,{status:e,body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"c\
     lose"}),t.end(n.endsWith(`
     `)?n:`${n}
-    `)}function ei(t){return{status:t===void 0?200:503,body:t??"ok"}}function Om(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
-    function ti(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function xc(t,e){let n=()=>Ys(t).setTimeout(e.timeout??0);return(0,Kr.request)(
+    `)}function ni(t){return{status:t===void 0?200:503,body:t??"ok"}}function Om(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
+    function ri(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function xc(t,e){let n=()=>Xs(t).setTimeout(e.timeout??0);return(0,zr.request)(
     {host:t.host,port:t.port,...e,createConnection:n})}function bn(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(new Error(`the request to ${t.host} \
     timed out`))),t.on("error",r).on("response",n).end(e)})}async function km(t,e=Number.POSITIVE_INFINITY){let n=[],r=0;for await(let s of t){if(r+=s.length,r>e)throw new Error(`the file is larger than ${e} bytes`);n.push(
-    s)}return Buffer.concat(n).toString()}async function ni(t){return km(await bn((0,Kr.request)(t)))}var Pm=require("node:path");function Im(t,e){return Kd(Xr(t),e)}async function Tm(t,e){let n=Xr(t);await zp(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function Xr(t){return(0,Pm.join)(
-    t,"incarnation.json")}var xt=/^[\w-]{1,64}$/,uE=/^[\w.:-]{1,253}$/,_m=/^replaced-\w{1,32}\.rdb$/,pE=["loading","complete","failed"],Nm=1e8,fE=2*Yr+1024;async function zr(t){let e=Buffer.
-    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>fE)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
-    parse(n)}}function Cm(t){let e=Mt(t),n={id:le(e,"id",xt),nonce:le(e,"nonce")},r=Jr(e,"order",["attach","record","promote","writer","allow-start","restore","repl\
+    s)}return Buffer.concat(n).toString()}async function Xn(t){return km(await bn((0,zr.request)(t)))}var Pm=require("node:path");function Im(t,e){return Kd(Jr(t),e)}async function Tm(t,e){let n=Jr(t);await zp(n).catch(()=>!1)&&e(g("state-repaired",{files:n}))}function Jr(t){return(0,Pm.join)(
+    t,"incarnation.json")}var xt=/^[\w-]{1,64}$/,pE=/^[\w.:-]{1,253}$/,_m=/^replaced-\w{1,32}\.rdb$/,fE=["loading","complete","failed"],Nm=1e8,mE=2*Xr+1024;async function Qr(t){let e=Buffer.
+    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>mE)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
+    parse(n)}}function Cm(t){let e=Mt(t),n={id:le(e,"id",xt),nonce:le(e,"nonce")},r=Zr(e,"order",["attach","record","promote","writer","allow-start","restore","repl\
     ace"]);if(r==="writer")return{...n,order:r,writer:Oc(e.writer)};if(r==="allow-start")return{...n,order:r};if(r==="restore")return{...n,order:r,source:le(e,"sour\
     ce"),keys:Pe(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:le(e,"file",_m);return{...n,order:r,keys:Pe(e,"keys",0),file:o}}if(r==="record")return{
-    ...n,order:r,load:Dm(e.load)};if(r==="promote")return{...n,order:r,offset:Pe(e,"offset",0)};let s={host:le(e,"host",uE),port:Pe(e,"port",1,65535)};return{...n,order:r,
-    ...s,source:le(e,"source"),discard:e.discard===!0}}function Mc(t){let e=Mt(t);return{phase:Jr(e,"phase",Jo),...e.id!==void 0&&{id:le(e,"id",xt)},...e.load!==void 0&&
+    ...n,order:r,load:Dm(e.load)};if(r==="promote")return{...n,order:r,offset:Pe(e,"offset",0)};let s={host:le(e,"host",pE),port:Pe(e,"port",1,65535)};return{...n,order:r,
+    ...s,source:le(e,"source"),discard:e.discard===!0}}function Mc(t){let e=Mt(t);return{phase:Zr(e,"phase",Zo),...e.id!==void 0&&{id:le(e,"id",xt)},...e.load!==void 0&&
     {load:Dm(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:Pe(e,"promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:Pe(e,"promotedIn",0)},...e.hasReceived===
     !0&&{hasReceived:!0},...e.writer!==void 0&&{writer:Oc(e.writer)}}}function Lm(t){return{...Mc(t),version:1,nonce:le(Mt(t),"nonce",xt)}}function Dm(t){let e=Mt(t);
-    return{source:le(e,"source"),state:Jr(e,"state",pE),...e.problem!==void 0&&{problem:le(e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:le(e,"verifiedIn",xt)},
-    ...e.replaces!==void 0&&{replaces:mE(e.replaces)}}}function mE(t){let e=Mt(t),n=e.dump===void 0?void 0:Mt(e.dump);return{id:le(e,"id",xt),epoch:Pe(e,"epoch",0),
+    return{source:le(e,"source"),state:Zr(e,"state",fE),...e.problem!==void 0&&{problem:le(e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:le(e,"verifiedIn",xt)},
+    ...e.replaces!==void 0&&{replaces:hE(e.replaces)}}}function hE(t){let e=Mt(t),n=e.dump===void 0?void 0:Mt(e.dump);return{id:le(e,"id",xt),epoch:Pe(e,"epoch",0),
     ...e.keys!==void 0&&{keys:Pe(e,"keys",0)},...n&&{dump:{server:Pe(n,"server",0),file:le(n,"file",_m)}},...e.writer!==void 0&&{writer:Oc(e.writer)},...e.missed!==
-    void 0&&{missed:hE(e.missed)}}}function hE(t){let e=Mt(t),{servers:n}=e;if(!Array.isArray(n)||!n.every(Number.isInteger))throw new Error("'servers' must list or\
-    dinals");return{servers:n,epoch:Pe(e,"epoch",0)}}function Oc(t){let e=Mt(t);return{version:Pe(e,"version",1),role:Jr(e,"role",vm),term:Pe(e,"term",0,Nm),...e.pair!==
-    void 0&&{pair:le(e,"pair",xt)},...e.migration!==void 0&&{migration:yE(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:le(e,"fo\
+    void 0&&{missed:yE(e.missed)}}}function yE(t){let e=Mt(t),{servers:n}=e;if(!Array.isArray(n)||!n.every(Number.isInteger))throw new Error("'servers' must list or\
+    dinals");return{servers:n,epoch:Pe(e,"epoch",0)}}function Oc(t){let e=Mt(t);return{version:Pe(e,"version",1),role:Zr(e,"role",vm),term:Pe(e,"term",0,Nm),...e.pair!==
+    void 0&&{pair:le(e,"pair",xt)},...e.migration!==void 0&&{migration:gE(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:le(e,"fo\
     llows",xt)},...e.verifiedIn!==void 0&&{verifiedIn:le(e,"verifiedIn",xt)},...e.syncedAt!==void 0&&{syncedAt:Pe(e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}
-    function yE(t){let e=Mt(t);return{direction:Jr(e,"direction",["from","to"]),external:le(e,"external"),id:le(e,"id",xt),startTerm:Pe(e,"startTerm",0,Nm),...e.origin!==
+    function gE(t){let e=Mt(t);return{direction:Zr(e,"direction",["from","to"]),external:le(e,"external"),id:le(e,"id",xt),startTerm:Pe(e,"startTerm",0,Nm),...e.origin!==
     void 0&&{origin:le(e,"origin")}}}function Mt(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function le(t,e,n=/^/){let r=t[e];
-    if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function Jr(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(
+    if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function Zr(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(
     `'${e}' must be one of ${n.join(", ")}`)}function Pe(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;
-    throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var gE=3e3;function Gt(t){let e=Xr(t);try{let n=Xd(e);return n&&Mc(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runbook 'A da\
-    maged state file'.`)}}var ri=class{constructor(e,n){this.context=e;this.enqueue=n;this.imports=e.settings.imports,this.stored=Gt(e.settings.dataDir)}context;enqueue;imports;stored;randomId(){
-    return(0,Fm.randomBytes)(8).toString("hex")}save(e,n){let r=Xr(this.context.settings.dataDir),s=Me(e);this.enqueue(()=>Im(this.context.settings.dataDir,e).then(
+    throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var SE=3e3;function Gt(t){let e=Jr(t);try{let n=Xd(e);return n&&Mc(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runbook 'A da\
+    maged state file'.`)}}var si=class{constructor(e,n){this.context=e;this.enqueue=n;this.imports=e.settings.imports,this.stored=Gt(e.settings.dataDir)}context;enqueue;imports;stored;randomId(){
+    return(0,Fm.randomBytes)(8).toString("hex")}save(e,n){let r=Jr(this.context.settings.dataDir),s=Me(e);this.enqueue(()=>Im(this.context.settings.dataDir,e).then(
     ()=>n(!0),o=>{this.context.log(W(`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(I(r)===s),1e3)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,
-    ()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r(e,s.agentPort),i=n===void 0?qt:`${qt}?after=${n}`,a=AbortSignal.timeout(gE),d=await bn(
-    xc(o,{path:i,signal:a}));if(d.statusCode===200)return Lm((await zr(d)).value);d.resume()}};var SE=1e3,si=class{constructor(e){this.context=e}context;isWriting=!1;last;update({term:e,isLeading:n,hasCaughtUp:r}){let{persistent:s,snapshots:o,dataDir:i}=this.
+    ()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r(e,s.agentPort),i=n===void 0?qt:`${qt}?after=${n}`,a=AbortSignal.timeout(SE),d=await bn(
+    xc(o,{path:i,signal:a}));if(d.statusCode===200)return Lm((await Qr(d)).value);d.resume()}};var vE=1e3,oi=class{constructor(e){this.context=e}context;isWriting=!1;last;update({term:e,isLeading:n,hasCaughtUp:r}){let{persistent:s,snapshots:o,dataDir:i}=this.
     context.settings,{observed:a}=this.context,d=E(a);if(!s||o||this.isWriting||!d?.isOnDisk)return;let c=`${e.epoch} ${d.replicationId}`,l=this.last?.source===c?this.
-    last:void 0,u=l!==void 0&&d.streamOffset!==void 0&&!d.loading&&!d.syncing;if(!(e.isWritable?n||r:d.linkUp||u)||l&&(a.now-l.at<SE||e.isWritable&&l.isDone))return;
-    let p={source:c,at:a.now,isDone:!1};this.last=p,this.isWriting=!0;let f=e.isWritable?_o(i):this.write(e.epoch,d.replicationId);Promise.allSettled([f]).then(([{status:m}])=>{
-    p.isDone=m==="fulfilled",this.isWriting=!1})}async write(e,n){let{settings:r,transport:s,observed:o}=this.context,i=await co(r.dataDir),a=z(String(await s.localServer?.
+    last:void 0,u=l!==void 0&&d.streamOffset!==void 0&&!d.loading&&!d.syncing;if(!(e.isWritable?n||r:d.linkUp||u)||l&&(a.now-l.at<vE||e.isWritable&&l.isDone))return;
+    let p={source:c,at:a.now,isDone:!1};this.last=p,this.isWriting=!0;let f=e.isWritable?Co(i):this.write(e.epoch,d.replicationId);Promise.allSettled([f]).then(([{status:m}])=>{
+    p.isDone=m==="fulfilled",this.isWriting=!1})}async write(e,n){let{settings:r,transport:s,observed:o}=this.context,i=await uo(r.dataDir),a=z(String(await s.localServer?.
     replyTo(["INFO","replication","persistence"]))),{replicationId:d,offset:c}=ap(a),l=Number(a.get("aof_current_size"))+Number(a.get("aof_buffer_length"));if(d!==n||
-    a.get("aof_rewrite_in_progress")!=="0"||Number.isNaN(l))return;let u=yn(r.dataDir),p=Co(o.incarnation?.record),f=u?.epoch!==e||u.id!==n||u.base!==i||u.markId!==
-    p,m=u?.id===n?u.since:Date.now();(f||u.offset!==c)&&await Pf(r.dataDir,{epoch:e,id:n,offset:c,since:m,base:i,size:l,markId:p},f)}};var oi=["maxclients","client-output-buffer-limit","maxmemory-clients"];function jm(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
-    return r}function ii(t){return 1.1*t+16*2**20}function ve(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));
+    a.get("aof_rewrite_in_progress")!=="0"||Number.isNaN(l))return;let u=yn(r.dataDir),p=Do(o.incarnation?.record),f=u?.epoch!==e||u.id!==n||u.base!==i||u.markId!==
+    p,m=u?.id===n?u.since:Date.now();(f||u.offset!==c)&&await Pf(r.dataDir,{epoch:e,id:n,offset:c,since:m,base:i,size:l,markId:p},f)}};var ii=["maxclients","client-output-buffer-limit","maxmemory-clients"];function jm(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
+    return r}function ai(t){return 1.1*t+16*2**20}function ve(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));
     return`${Number((t/1024**n).toFixed(1))} ${e[n]}`}function Pc(t){return`${Math.round(t*100)}%`}function Ic({usedMemory:t,maxmemory:e}){return e===0?ve(t):`${ve(
-    t)} of ${ve(e)} (${Pc(t/e)})`}var Qr=900,Zr=1e3,$m=60,Hm=.9,vE=.8,_c=.15,wE=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,bE=.05,Nc=4*2**20,di=100,RE=10,EE=14,Wm=5,AE=60,Vm={
+    t)} of ${ve(e)} (${Pc(t/e)})`}var es=900,ts=1e3,$m=60,Hm=.9,wE=.8,_c=.15,bE=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,RE=.05,Nc=4*2**20,ci=100,EE=10,AE=14,Wm=5,xE=60,Vm={
     VolumeNotWritable({unmet:t}){if(!t?.access)return;let{path:e,owner:n,mode:r,user:s}=t.access;return{reason:"PermissionDenied",message:`User ${s} has no permissi\
     on to use ${e}, which belongs to ${n} and has mode ${r}.`}},VolumeTooNew({unmet:t}){return t?.newerFormat===void 0?void 0:{reason:"NewerFormat",message:`The vol\
     ume has format ${t.newerFormat}, but this release only reads format ${1}. No file has been changed.`}},VolumeShared({unmet:t}){return t?.otherOwner===void 0?void 0:
@@ -684,9 +684,9 @@ data:
     ipe ${t.pipe}.`}},HelloIgnored({unmet:t}){return t?.hello===void 0?void 0:{reason:"NotAccepted",message:`The Sentinel ${t.hello}. After a failover, it may keep \
     sending clients to the old master.`}},VolumeFull({volume:t}){return!t||t.available>=Nc?void 0:{reason:"NoSpace",message:`The volume is full: ${ve(t.available)} \
     of ${ve(t.size)} are free.`}},DiskFailed({disk:{hasFailed:t,stalledSeconds:e=0}={}}){if(t)return{reason:"IOError",message:"Writes to the data volume fail."};if(!(e<
-    RE))return{reason:"Stalled",message:`The data volume has completed no write for ${Math.round(e)} s.`}},ResidentMemoryHigh({workload:t,containerMemory:e,maxmemoryLoweredFrom:n}){
+    EE))return{reason:"Stalled",message:`The data volume has completed no write for ${Math.round(e)} s.`}},ResidentMemoryHigh({workload:t,containerMemory:e,maxmemoryLoweredFrom:n}){
     if(!t||e===void 0)return;let{residentMemory:r,usedMemory:s,maxmemory:o}=t,i=`The server occupies ${ve(r)} of its limit of ${ve(e)}, for ${ve(s)} of data.`;if(n!==
-    void 0)return{reason:"MaxmemoryLowered",message:`${i} To prevent an OOM kill, the agent has lowered maxmemory from ${ve(n)} to ${ve(o)}.`};let a=Math.max(vE*e,ii(
+    void 0)return{reason:"MaxmemoryLowered",message:`${i} To prevent an OOM kill, the agent has lowered maxmemory from ${ve(n)} to ${ve(o)}.`};let a=Math.max(wE*e,ai(
     o));return r>a?{reason:"NearLimit",message:i}:void 0},MemoryFull({master:t,workload:e}){if(!t||!e)return;let{oomErrors:n=1/0,refusedSubscriptions:r=1/0}=e.secondsSince;
     if(!(n<$m&&Um(e))&&t.refusal?.reason!=="OOM")return;let o=`Writes fail with OOM: the master uses ${Ic(e)}, and maxmemoryPolicy is ${e.maxmemoryPolicy}.`;return r>=
     $m?{reason:"OOM",message:o}:{reason:"SubscribeRefused",message:`${o} It also refuses SUBSCRIBE, so the Sentinels cannot discover each other, and some clients fi\
@@ -700,62 +700,62 @@ data:
     ({ordinal:n,lagMs:r})=>`Server ${n} lags by ${(r/1e3).toFixed(1)} s.`).join(" ")} The limit is ${t.limitMs/1e3} s.`}:void 0},CommandRejected({rejectedCommands:t}){
     if(!t)return;let e=t.slice(0,Wm).join(", ");return{reason:"Skipped",message:`${e?`The replica has skipped ${e}, which failed there.`:"The replica has skipped a \
     command, or its master had before its promotion."} Its data may differ from the master's.`}},AgentsUnreachable({replication:t}){return t?.serversWithoutAgent===
-    void 0?void 0:{reason:"NoConnection",message:`No switchover to ${t.serversWithoutAgent} is possible, because the agents have no connection on port ${qs}.`}},FailoverImpossible({
+    void 0?void 0:{reason:"NoConnection",message:`No switchover to ${t.serversWithoutAgent} is possible, because the agents have no connection on port ${Ys}.`}},FailoverImpossible({
     replication:t}){let e=t?.failoverObstacle;return e&&{...e,message:`No failover is possible if this pod is lost. ${e.message}`}},UserChanged({changedUsers:t=[]}){
     return t.length===0?void 0:{reason:"Changed",message:`Applications may be refused, because the ACL user ${t.map(({name:n,change:r})=>`'${n}' ${r}`).join(", and ")}\
-    .`}},ClientsDisconnected({workload:t,gatewayRefusedSecondsAgo:e=1/0}){if(e<=Qr)return{reason:"gateway-limit",message:`The gateway has refused clients in the las\
-    t ${Math.max(1,Math.ceil(e/60))} min. Raise resources.gateway.memory.`};let n=i=>t?.secondsSince[i]??1/0,r=oi.reduce((i,a)=>n(a)<n(i)?a:i);if(n(r)>Qr)return;let o=`\
+    .`}},ClientsDisconnected({workload:t,gatewayRefusedSecondsAgo:e=1/0}){if(e<=es)return{reason:"gateway-limit",message:`The gateway has refused clients in the las\
+    t ${Math.max(1,Math.ceil(e/60))} min. Raise resources.gateway.memory.`};let n=i=>t?.secondsSince[i]??1/0,r=ii.reduce((i,a)=>n(a)<n(i)?a:i);if(n(r)>es)return;let o=`\
     The server has disconnected or rejected clients in the last ${Math.max(1,Math.ceil(n(r)/60))} min because of ${r}.`;return{reason:r,message:o}},MemoryLimitLowered({
     memoryLimit:t}){return t?.isLowered?{reason:"Lowered",message:`The memory limit was lowered from ${ve(t.planned)} to ${ve(t.limit)}, so the next fork may be OOM\
     -killed.`}:void 0},SettingNotRestored({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>!n);return Bm(e,n=>`The topology's guarantees do not apply, becaus\
-    e a client set ${n}.`)},ClockSkew({clockAheadMs:t=0}){if(Math.abs(t)<Zr)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behind","behind"],r=Math.abs(t/1e3).toFixed(1);
-    return{reason:e,message:`The clock is ${r} s ${n} the other servers.`}},ClockStepped({clockStep:t}){if(!t||t.secondsAgo>Qr)return;let e=t.ms>0?"Forward":"Back",
+    e a client set ${n}.`)},ClockSkew({clockAheadMs:t=0}){if(Math.abs(t)<ts)return;let[e,n]=t>0?["Ahead","ahead of"]:["Behind","behind"],r=Math.abs(t/1e3).toFixed(1);
+    return{reason:e,message:`The clock is ${r} s ${n} the other servers.`}},ClockStepped({clockStep:t}){if(!t||t.secondsAgo>es)return;let e=t.ms>0?"Forward":"Back",
     n=Math.abs(t.ms/1e3).toFixed(1);return{reason:e,message:`The node's clock has stepped ${e.toLowerCase()} by ${n} s.`}},SlowDisk({disk:{latencyMs:t=0}={}}){if(!(t<
-    di))return{reason:"SlowFsync",message:`The disk is slow: an fsync on the data volume takes about ${t} ms.`}},CertificateExpiring({certificate:t}){if(!t||t.days>=
-    EE)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"Expired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`The certificate \
+    ci))return{reason:"SlowFsync",message:`The disk is slow: an fsync on the data volume takes about ${t} ms.`}},CertificateExpiring({certificate:t}){if(!t||t.days>=
+    AE)return;let e=t.expires.slice(0,10);return t.days<0?{reason:"Expired",message:`The certificate expired on ${e}.`}:{reason:"Expiring",message:`The certificate \
     expires in ${t.days} days, on ${e}.`}},CertificateIgnored({certificate:t}){return t?.ignored===void 0?void 0:{reason:"Invalid",message:`The certificate was not \
     replaced, because the new one in the Secret is invalid: ${t.ignored}.`}},MemoryNearLimit({workload:t}){if(!(!t||t.canEvict||!Um(t)))return{reason:"NearlyFull",message:`\
     The server uses ${Ic(t)}. At 100%, writes fail.`}},ClientsNearLimit({workload:t}){if(!(!t||t.clients<=Hm*t.maxClients))return{reason:"NearlyFull",message:`${t.clients}\
      of ${t.maxClients} connections are open.`}},VolumeFilling({volume:t}){return!t||t.available>=_c*t.size?void 0:{reason:"NearlyFull",message:`Only ${Pc(t.available/
-    t.size)} of the volume (${ve(t.size)}) is free.`}},OldDataKept({volume:t}){if(!t?.kept)return;let{names:e,bytes:n}=t.kept,r=e.some(o=>wE.test(o));if(!r&&n<=bE*t.
-    size)return;let s=`Copies of old data use ${ve(n)} of ${ve(t.size)} in ${so}/redis: ${e.join(", ")}.`;return r?{reason:"MayHoldWrites",message:`${s} They may ho\
+    t.size)} of the volume (${ve(t.size)}) is free.`}},OldDataKept({volume:t}){if(!t?.kept)return;let{names:e,bytes:n}=t.kept,r=e.some(o=>bE.test(o));if(!r&&n<=RE*t.
+    size)return;let s=`Copies of old data use ${ve(n)} of ${ve(t.size)} in ${io}/redis: ${e.join(", ")}.`;return r?{reason:"MayHoldWrites",message:`${s} They may ho\
     ld writes that the master lacks.`}:{reason:"Kept",message:s}},HardLinksUnsupported({unmet:t}){if(t?.linkError===void 0)return;let e=`The volume does not support\
      hard links (${t.linkError}). The agent must copy the data files to keep them, and cannot keep them before a full sync that it has not ordered.`;return{reason:t.
-    linkError,message:e}},DataFileIgnored({volume:t}){return t?.misplaced?.length?{reason:"Misplaced",message:`The server has not loaded ${t.misplaced.map(n=>`${so}\
+    linkError,message:e}},DataFileIgnored({volume:t}){return t?.misplaced?.length?{reason:"Misplaced",message:`The server has not loaded ${t.misplaced.map(n=>`${io}\
     /${n}`).join(", ")}.`}:void 0},SettingChanged({settingChanges:t=[]}){let e=t.filter(({isRestored:n})=>n);return Bm(e,n=>`A client set ${n}. The agent has undone\
      that.`)},ConfigurationDrift({runtimeChanges:{users:t,settings:e}={users:[],settings:[]}}){let n=[...e.map(({setting:s,found:o,expected:i})=>`${s} is ${Tc(o)} i\
-    nstead of ${Tc(i)} (set ${xE(s)})`),...t.map(s=>`the ACL user ${Tc(s)} was added (set auth.users)`)];if(n.length===0)return;let r=n.splice(Wm).length;return r>0&&
+    nstead of ${Tc(i)} (set ${ME(s)})`),...t.map(s=>`the ACL user ${Tc(s)} was added (set auth.users)`)];if(n.length===0)return;let r=n.splice(Wm).length;return r>0&&
     n.push(`and ${r} more`),{reason:"NotInTopology",message:`A failover or restart will lose runtime changes: ${n.join(", ")}.`}}},Cc=Object.keys(Vm);function Ot(t){
     return Cc.flatMap(e=>{let n=Vm[e](t);return n?[{type:e,...n}]:[]})}function Um({usedMemory:t,maxmemory:e}){return e>0&&t>Hm*e}function Bm(t,e){if(t.length===0)return;
     let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).join(" "),message:e(n.join(", and "))}}function Tc(t){
-    return JSON.stringify(t.slice(0,AE))}function xE(t){return{maxmemory:"maxmemory","maxmemory-clients":"memory","client-output-buffer-limit":"memory","io-threads":"\
-    ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var ME=1e4,qm=1e3,OE=250,es=500,Gm=5,kE=8,PE=h({samples:[]},"the server has no volume"),IE=h({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
-    e written");function Ym(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return TE(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
-    return h({...e,finishedAt:s},"the agent has just started");if(!i){let w=s-d;if(!(w>=ME||w>=qm&&Lc(t,e)))return h(e,"no test write is due");let b=n(),R=h({...e,pending:{
-    number:b,since:s}},"testing the disk"),O=Lc(t,e)?es:void 0;return{...R,orders:[{do:"probe-disk",number:b}],again:O}}let c=s-i.since,l=c>=es||void 0,u=o.get(i.number);
-    if(u===void 0)return l?h(a.isStalled?e:{...e,health:{...a,isStalled:l}},"the disk is stalled"):{...h(e,"testing the disk"),again:es-c};let p=[c,...e.samples].slice(
-    0,Gm),f=u==="failed"||void 0,m={latencyMs:_E(p),isStalled:l,hasFailed:f,isFull:u==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(m)===
-    JSON.stringify(a);return{...h({finishedAt:s,samples:p,health:S?a:m},"the disk was tested"),log:y}}function TE({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
-    if(n)return IE;if(!e)return PE;let s=t-r>=es?{latencyMs:0,isStalled:!0}:void 0;return{...h({samples:[],savingSince:r,health:s},"writing the record"),again:es}}function Km(t,e){
+    return JSON.stringify(t.slice(0,xE))}function ME(t){return{maxmemory:"maxmemory","maxmemory-clients":"memory","client-output-buffer-limit":"memory","io-threads":"\
+    ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var OE=1e4,qm=1e3,kE=250,ns=500,Gm=5,PE=8,IE=h({samples:[]},"the server has no volume"),TE=h({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
+    e written");function Ym(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return _E(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
+    return h({...e,finishedAt:s},"the agent has just started");if(!i){let w=s-d;if(!(w>=OE||w>=qm&&Lc(t,e)))return h(e,"no test write is due");let b=n(),R=h({...e,pending:{
+    number:b,since:s}},"testing the disk"),O=Lc(t,e)?ns:void 0;return{...R,orders:[{do:"probe-disk",number:b}],again:O}}let c=s-i.since,l=c>=ns||void 0,u=o.get(i.number);
+    if(u===void 0)return l?h(a.isStalled?e:{...e,health:{...a,isStalled:l}},"the disk is stalled"):{...h(e,"testing the disk"),again:ns-c};let p=[c,...e.samples].slice(
+    0,Gm),f=u==="failed"||void 0,m={latencyMs:NE(p),isStalled:l,hasFailed:f,isFull:u==="refused"||void 0},y=f&&!a.hasFailed?[g("disk-failed")]:[],S=JSON.stringify(m)===
+    JSON.stringify(a);return{...h({finishedAt:s,samples:p,health:S?a:m},"the disk was tested"),log:y}}function _E({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
+    if(n)return TE;if(!e)return IE;let s=t-r>=ns?{latencyMs:0,isStalled:!0}:void 0;return{...h({samples:[],savingSince:r,health:s},"writing the record"),again:ns}}function Km(t,e){
     return!t.plan.persistent||!(e.pending||Lc(t,e))}function Lc(t,{samples:e,health:n}){let{now:r,agents:s}=t;if(e.length===0)return!0;let o=$(t)?.pendingSince??r;if(r-
-    o>=OE||n?.hasFailed||n?.isFull||(E(t)?.linkDownMs??0)>qm)return!0;for(let{report:i}of s.values())if(i.disk?.isStalled||Rn(i))return!0;return Math.max(n?.latencyMs??
-    0,...e)>=di}function _E(t){let e=t.toSorted((n,r)=>r-n)[Gm>>1]??0;return e<kE?0:Number(e.toPrecision(1))}function Rn({disk:t}){return t!==void 0&&t.latencyMs>=di}
-    function se({disk:t}){return!!(t?.hasFailed||t?.isStalled)}function ci(t,e){let n=[e,...N(t)].filter(s=>s?.disk?.isStalled),{length:r}=t.plan.servers;return n.length>
-    1&&n.some(s=>s?.isLeading)&&r-n.length<T(r)}var NE=6e4,Xm={first:3e5,max:864e5};function zm(t,e,n){let[r,s]=[E(t)?.engine,L(t,e.master)?.engine];return r!==void 0&&s!==void 0?r===s:n===e.epoch}function Jm(t,e,n,r){
-    let s=LE(t,e,n),i=s.rejectedAt!==void 0&&e.rejectedAt===void 0&&t.plan.persistent?[{do:"set-fact",fact:"skipped",holds:!0}]:[];return{...CE(t,s,n,r),orders:i}}function CE(t,e,n,r){
-    let{repair:s}=e,o=n?.isLeading&&DE(t,n,r)?FE(t):[];if(s?.ordinal!==void 0){let d=o.includes(s.ordinal)?s:{...s,ordinal:void 0};return h({...e,repair:d},`repairi\
+    o>=kE||n?.hasFailed||n?.isFull||(E(t)?.linkDownMs??0)>qm)return!0;for(let{report:i}of s.values())if(i.disk?.isStalled||Rn(i))return!0;return Math.max(n?.latencyMs??
+    0,...e)>=ci}function NE(t){let e=t.toSorted((n,r)=>r-n)[Gm>>1]??0;return e<PE?0:Number(e.toPrecision(1))}function Rn({disk:t}){return t!==void 0&&t.latencyMs>=ci}
+    function se({disk:t}){return!!(t?.hasFailed||t?.isStalled)}function li(t,e){let n=[e,...N(t)].filter(s=>s?.disk?.isStalled),{length:r}=t.plan.servers;return n.length>
+    1&&n.some(s=>s?.isLeading)&&r-n.length<T(r)}var CE=6e4,Xm={first:3e5,max:864e5};function zm(t,e,n){let[r,s]=[E(t)?.engine,L(t,e.master)?.engine];return r!==void 0&&s!==void 0?r===s:n===e.epoch}function Jm(t,e,n,r){
+    let s=DE(t,e,n),i=s.rejectedAt!==void 0&&e.rejectedAt===void 0&&t.plan.persistent?[{do:"set-fact",fact:"skipped",holds:!0}]:[];return{...LE(t,s,n,r),orders:i}}function LE(t,e,n,r){
+    let{repair:s}=e,o=n?.isLeading&&FE(t,n,r)?jE(t):[];if(s?.ordinal!==void 0){let d=o.includes(s.ordinal)?s:{...s,ordinal:void 0};return h({...e,repair:d},`repairi\
     ng server ${s.ordinal}`)}let[i]=o;if(i===void 0||s&&t.now-s.at<s.delayMs)return h(e,"no repair is due");let a=s?Math.min(2*s.delayMs,Xm.max):Xm.first;return{...h(
-    {...e,repair:{ordinal:i,at:t.now,delayMs:a}},`repairing server ${i}`),log:[g("repair-ordered",{replica:C(t,i)})]}}function LE(t,e,n){let{now:r,server:s,epochRecord:o,
+    {...e,repair:{ordinal:i,at:t.now,delayMs:a}},`repairing server ${i}`),log:[g("repair-ordered",{replica:C(t,i)})]}}function DE(t,e,n){let{now:r,server:s,epochRecord:o,
     plan:i}=t,d=(e.run??s.run)===s.run?{...e,run:s.run}:{run:s.run,repair:e.repair},c=E(t);if(c?.rejections===void 0)return d;let l={...d,count:c.rejections};if(c.role===
     "master"){let f=y=>y.hasCaughtUp&&y.term.epoch===n?.term.epoch&&!y.skipped;return n?.isLeading&&N(t).filter(f).length>=i.servers.length-1?{...l,rejectedAt:void 0}:
     l}return c.loading||c.streamOffset===void 0?{...l,rejectedAt:void 0}:c.rejections>(d.count??0)?{...l,rejectedAt:r}:L(t,o?.term.master)?.skipped!==void 0&&c.linkUp&&
     c.previousEnd!==void 0?{...l,rejectedAt:l.rejectedAt??r}:l}function Qm({count:t=0,rejectedAt:e},n){return n.role==="replica"&&!n.loading&&n.streamOffset!==void 0&&
-    (e!==void 0||(n.rejections??0)>t)}function DE(t,e,n){let{servers:r,minReplicas:s}=t.plan,o=N(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.server==="running"&&!se(a)),
-    i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&e.canServe&&i&&o.length>=Math.max(r.length-1,s+1)}function FE(t){return N(t).flatMap(
-    ({ordinal:e,skipped:n})=>n==="earlier"?[e]:[])}function Zm(t,{rejectedAt:e,repair:n}){let r=e!==void 0&&t.now-e<NE;return{engine:E(t)?.engine,skipped:e===void 0?
+    (e!==void 0||(n.rejections??0)>t)}function FE(t,e,n){let{servers:r,minReplicas:s}=t.plan,o=N(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.server==="running"&&!se(a)),
+    i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&e.canServe&&i&&o.length>=Math.max(r.length-1,s+1)}function jE(t){return N(t).flatMap(
+    ({ordinal:e,skipped:n})=>n==="earlier"?[e]:[])}function Zm(t,{rejectedAt:e,repair:n}){let r=e!==void 0&&t.now-e<CE;return{engine:E(t)?.engine,skipped:e===void 0?
     void 0:r?"recently":"earlier",repairs:n?.ordinal}}function eh(t,e){let n=L(t,e?.term.master);return e?.skipped==="earlier"&&e.hasCaughtUp&&n?.isLeading===!0&&n.
-    repairs===e.ordinal}var th=2e3,jE=0,$E="none",li=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
-    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(jE,$E,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
+    repairs===e.ordinal}var th=2e3,$E=0,WE="none",ui=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
+    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader($E,WE,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
     sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s;this.sendHello(i,a,e,n)}}setDownAfter(e){let{settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,
     "down-after-milliseconds",String(e)];this.sentinels.link(r.nearest)?.request(s)}claimRestart(e){this.sentinels.link(this.context.plan.nearest)?.request(["CLIENT",
     "SETNAME",e?qd:""])}reconnect(){let{settings:e,plan:n,passwords:r}=this.context;this.sentinels.link(n.nearest)?.runAll(Dc(e.masterName,r.used))}askForLeader(e,n,r){
@@ -764,43 +764,43 @@ data:
     f:[],S=this.seen.get(a);S&&typeof m=="string"&&(S.vote={order:r,leader:m,epoch:Number(y)}),i()})()}}async sendHello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.
     context,{masterName:d,redisPort:c,sentinelPort:l,tls:u}=o,p=this.sentinels.link(e),f=u?.transition&&await p?.replyTo(["SENTINEL","GET-MASTER-ADDR-BY-NAME",d]),m=Wn(
     f??null)?.host??this.sentinels.reportedBy(e).master,w=[...[a.like(m,i.sentinels[n]),l,i.sentinelIds[n],s],d,a.like(m,r),c,s].join(",");await p?.request(["PUBLIS\
-    H","__sentinel__:hello",w],th)}};function Dc(t,e){let n=ue(e,"sentinel");return[["SENTINEL","CONFIG","SET","sentinel-pass",n],["SENTINEL","SET",t,"auth-pass",n]]}var hi=require("node:path");var nh="counted-keys";function Xn(t,e){return t.startsWith(`${e}-`)}var rh={writing:2,idle:12};function sh(t,e,n,r){let{position:s,received:o,snapshot:i}=t.data,a=s.epoch>0&&s.epoch<e.term.epoch?ch(e):e.term,d=r&&r.term.epoch>=s.
+    H","__sentinel__:hello",w],th)}};function Dc(t,e){let n=ue(e,"sentinel");return[["SENTINEL","CONFIG","SET","sentinel-pass",n],["SENTINEL","SET",t,"auth-pass",n]]}var yi=require("node:path");var nh="counted-keys";function zn(t,e){return t.startsWith(`${e}-`)}var rh={writing:2,idle:12};function sh(t,e,n,r){let{position:s,received:o,snapshot:i}=t.data,a=s.epoch>0&&s.epoch<e.term.epoch?ch(e):e.term,d=r&&r.term.epoch>=s.
     epoch?r.term:a,l=n&&i&&i.replicationId===r?.stream?.id?{epoch:d.epoch,id:i.replicationId,offset:i.offset}:void 0,u=d.isWritable?l:o,p=r?.incarnation??t.incarnation?.
     record?.id,f=d===r?.term?r.isSealed:void 0;return{term:d,incarnation:p,stream:u,expectsSync:!l,isExpendable:r?.isExpendable,isSealed:f}}function oh(t,e,n,r){let{
     term:s}=e,{id:o,load:i}=t.incarnation?.record??{},a={epoch:s.epoch,id:n.replicationId,offset:n.streamOffset??0},d=n.role==="master"||n.streamOffset!==void 0?a:r?.
-    stream;if(!Fc(t,e,n)){let f=Us(ui(t,s)??s,n.replicationId),m=n.role==="replica"&&f<1/0&&(n.streamOffset??1/0)<=f;return{term:ch(e),...r,stream:d,...m&&{isSealed:m}}}
+    stream;if(!Fc(t,e,n)){let f=Hs(pi(t,s)??s,n.replicationId),m=n.role==="replica"&&f<1/0&&(n.streamOffset??1/0)<=f;return{term:ch(e),...r,stream:d,...m&&{isSealed:m}}}
     let c=d??a,u=!(r!==void 0&&r.stream?.id===c.id&&!r.isExpendable)&&(i?.state??"complete")!=="complete",p=!s.isWritable&&(u||n.keys===0);return{term:s,incarnation:o,
     stream:c,isExpendable:p}}function Fc(t,{term:e,joinedWith:n},r){return e.master!==t.plan.ordinal?r.linkUp&&r.master===C(t,e.master):n?.run===t.server.run&&(r.role===
-    "master"||!e.isWritable)}function ih(t,e){return!t.expectsSync&&(ts(t,e)||e.role==="master"&&e.previousEnd===void 0)}function ah(t,e){return e.role==="replica"&&
-    e.streamOffset!==void 0&&!ts(t,e)}function ts({stream:t},{replicationId:e,streamOffset:n=0,previousId:r}){return!!t&&(e===t.id&&n>=t.offset||r===t.id)}function dh(t,e,n,r,s){
-    let{plan:o,epochRecord:i}=t,{term:a,stream:d}=r;if(r.isExpendable||ts(r,n)||s.snapshot?.replicationId===n.replicationId&&s.snapshot.offset<=(n.streamOffset??-1))
+    "master"||!e.isWritable)}function ih(t,e){return!t.expectsSync&&(rs(t,e)||e.role==="master"&&e.previousEnd===void 0)}function ah(t,e){return e.role==="replica"&&
+    e.streamOffset!==void 0&&!rs(t,e)}function rs({stream:t},{replicationId:e,streamOffset:n=0,previousId:r}){return!!t&&(e===t.id&&n>=t.offset||r===t.id)}function dh(t,e,n,r,s){
+    let{plan:o,epochRecord:i}=t,{term:a,stream:d}=r;if(r.isExpendable||rs(r,n)||s.snapshot?.replicationId===n.replicationId&&s.snapshot.offset<=(n.streamOffset??-1))
     return!0;if(e.epoch===a.epoch&&(a.master===o.ordinal||a.isWritable&&d)||!i||a.isWritable&&s.position.epoch>a.epoch)return!1;let c=a.isWritable||!d?void 0:{...d,
     since:0},l=Je({...t,data:{there:!0,position:s.position,received:c}}),u=Ye({...i,term:a},o.ordinal,l),{markedWritesEnd:p,unmarkedSeconds:f=0}=s,m=f<=rh.writing?p:
     void 0,y=s.position.epoch===a.epoch?m:u.estimate,S=a.isWritable?o.isDurable:!e.isWritable;if(a.isWritable&&!S&&e.epoch!==a.epoch&&f>rh.idle)return!1;let w=u.wasMaster||
-    s.isIdle?y:void 0,A=u.wasMaster&&S?0:w,{id:b,offset:R}=d??{};return Ws({term:a,position:u,streamId:b,seenOffset:R,neededOffset:A,isSealed:r.isSealed},e)}function ui({
+    s.isIdle?y:void 0,A=u.wasMaster&&S?0:w,{id:b,offset:R}=d??{};return Bs({term:a,position:u,streamId:b,seenOffset:R,neededOffset:A,isSealed:r.isSealed},e)}function pi({
     plan:t,agents:e},n){if(n.ancestry||n.master===t.ordinal)return n;let r=e.get(n.master??-1)?.report.term;return r?.epoch===n.epoch&&r.master===n.master?r:void 0}
-    function ch({term:t}){return{...t,master:void 0}}var ft=require("node:fs/promises"),ns=require("node:path");var WE=24*3600*1e3,UE=6e4,BE=2,HE=/\.(rdb|aof)$|^appendonlydir$/,pi=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
-    measure(),this.measuring}async measure(){let e=await(0,ft.statfs)(this.folder).catch(()=>{}),n=(0,ns.join)(this.folder,"redis"),r=(await zn(n)).filter(({name:i,
-    ageMs:a})=>Xn(i,"uncompared")?a>UE:!Xn(i,"covered")).map(({name:i})=>i),s={names:r,bytes:await rs(n,r)},o=(await(0,ft.readdir)(this.folder).catch(()=>[])).filter(
-    i=>HE.test(i));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:s,misplaced:o},this.measuring=void 0}};async function zn(t){let e=(await(0,ft.readdir)(
-    t).catch(()=>[])).filter(r=>ic.test(r)).sort(),n=r=>(0,ft.lstat)((0,ns.join)(t,r)).then(({ctimeMs:s})=>s,Date.now);return Promise.all(e.map(async r=>({name:r,ageMs:Date.
-    now()-await n(r)})))}async function jc(t,e=0){let n=await ce(t),r=(BE+e)*(n?await rs(n.path,[""]):0),{bsize:s,blocks:o,bavail:i}=await(0,ft.statfs)(t);return i*
-    s-r>=_c*o*s}async function lh(t,e){let n=(await zn((0,ns.join)(t,"redis"))).filter(({name:r})=>Xn(r,"covered"));for(let{name:r,ageMs:s}of n.sort((o,i)=>i.ageMs-
-    o.ageMs)){let o=s>=WE;if(!o&&await jc(t))return!0;await Rt(t,r),e(g("files-deleted",{folder:r,reason:o?"expired":"low-disk-space"}))}return!1}async function rs(t,e){
-    let n=0;for(let r of e){let s=(0,ns.join)(t,r),o=await(0,ft.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await rs(s,await(0,ft.readdir)(s).catch(()=>[])):o?.size??
-    0}return n}var fi=require("node:path");var $c="held",mi=class{constructor(e){this.dataDir=e;this.folder=(0,fi.join)(e,"redis",$c),this.notePath=`${this.folder}.json`}dataDir;folder;notePath;get source(){
+    function ch({term:t}){return{...t,master:void 0}}var ft=require("node:fs/promises"),ss=require("node:path");var UE=24*3600*1e3,BE=6e4,HE=2,VE=/\.(rdb|aof)$|^appendonlydir$/,fi=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
+    measure(),this.measuring}async measure(){let e=await(0,ft.statfs)(this.folder).catch(()=>{}),n=(0,ss.join)(this.folder,"redis"),r=(await Jn(n)).filter(({name:i,
+    ageMs:a})=>zn(i,"uncompared")?a>BE:!zn(i,"covered")).map(({name:i})=>i),s={names:r,bytes:await os(n,r)},o=(await(0,ft.readdir)(this.folder).catch(()=>[])).filter(
+    i=>VE.test(i));this.last=e&&{size:e.bsize*e.blocks,available:e.bsize*e.bavail,kept:s,misplaced:o},this.measuring=void 0}};async function Jn(t){let e=(await(0,ft.readdir)(
+    t).catch(()=>[])).filter(r=>ic.test(r)).sort(),n=r=>(0,ft.lstat)((0,ss.join)(t,r)).then(({ctimeMs:s})=>s,Date.now);return Promise.all(e.map(async r=>({name:r,ageMs:Date.
+    now()-await n(r)})))}async function jc(t,e=0){let n=await ce(t),r=(HE+e)*(n?await os(n.path,[""]):0),{bsize:s,blocks:o,bavail:i}=await(0,ft.statfs)(t);return i*
+    s-r>=_c*o*s}async function lh(t,e){let n=(await Jn((0,ss.join)(t,"redis"))).filter(({name:r})=>zn(r,"covered"));for(let{name:r,ageMs:s}of n.sort((o,i)=>i.ageMs-
+    o.ageMs)){let o=s>=UE;if(!o&&await jc(t))return!0;await Rt(t,r),e(g("files-deleted",{folder:r,reason:o?"expired":"low-disk-space"}))}return!1}async function os(t,e){
+    let n=0;for(let r of e){let s=(0,ss.join)(t,r),o=await(0,ft.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await os(s,await(0,ft.readdir)(s).catch(()=>[])):o?.size??
+    0}return n}var mi=require("node:path");var $c="held",hi=class{constructor(e){this.dataDir=e;this.folder=(0,mi.join)(e,"redis",$c),this.notePath=`${this.folder}.json`}dataDir;folder;notePath;get source(){
     return v.existsSync(this.folder)?qn(this.folder):void 0}get isAof(){return this.source?.format==="append-only"}async currentVersion(){return mn(await ce(this.dataDir))}heldVersion(){
     return mn(this.source)}async areComplete(){let[e,n]=[this.source,await ce(this.dataDir)];return!!e&&!!n&&await $e(e)===await $e(n)}async areReplaced(){let[e,n]=[
     this.source,await ce(this.dataDir)];return e?e.format!==n?.format?!0:e.format==="snapshot"?await mn(e)!==await mn(n):(await St(e.path)).base!==(await St(n.path)).
     base:!1}async hold(e,n){let r=await ce(this.dataDir);r&&await ac(r,this.folder,e,n)}async release(){this.source&&await Rt(this.dataDir,$c)}async keep(e){for(let n of await v.
-    readdir(this.folder))await Ht((0,fi.join)(this.folder,n));v.existsSync(this.notePath)&&await v.rename(this.notePath,(0,fi.join)(this.folder,Po)),await Wr(this.dataDir,
-    $c,e)}readNote(){return Ce(ge(this.notePath))}async writeNote(e){let n=await v.open(this.notePath,"w",st);await n.writeFile(Me(e)).finally(()=>n.close())}};var VE=6e4,qE=500,GE=1e3,yi=class{constructor(e){this.props=e;this.held=new mi(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
+    readdir(this.folder))await Ht((0,mi.join)(this.folder,n));v.existsSync(this.notePath)&&await v.rename(this.notePath,(0,mi.join)(this.folder,To)),await Br(this.dataDir,
+    $c,e)}readNote(){return Ce(ge(this.notePath))}async writeNote(e){let n=await v.open(this.notePath,"w",st);await n.writeFile(Me(e)).finally(()=>n.close())}};var qE=6e4,GE=500,YE=1e3,gi=class{constructor(e){this.props=e;this.held=new hi(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
     let{held:r,props:s}=this,o=s.observed(),{epochRecord:i,plan:a,agents:d}=o;return!a.persistent||!i?n():this.inTurn(async()=>{let c=r.readNote();await r.areReplaced()&&
     await(await this.isLastSnapshotOf(c)?r.release():this.keepHeld());let l=await n();if(await r.release(),this.note=lt(o)?sh(o,i,e==="snapshot",c):void 0,!this.note)
     return l;let u=[...d.values()].find(({report:y})=>y.isLeading)?.report.term,p=Ye({...i,term:this.note.term},a.ordinal,Je(o)),f=!s.isChosen()&&!this.isInherited(
     this.note.term,p,u),m=f||!s.isChosen()&&await jc(s.dataDir,1);return await r.writeNote(this.note).then(()=>r.hold(m)).catch(y=>f&&Uc(y)),l})}async beforeRecord({
     term:e,joinedWith:n}){let{held:r,props:s}=this,o=s.observed(),{plan:i,epochRecord:a}=o;if(!i.persistent||!a||e===a.term||(e.master??i.ordinal)===i.ordinal||!n||
-    n.position.epoch===0)return;let{position:d}=n;d.stream&&!this.isInherited(a.term,d,ui(o,e))?await this.holdAllWrites():await r.currentVersion()!==await r.heldVersion()&&
+    n.position.epoch===0)return;let{position:d}=n;d.stream&&!this.isInherited(a.term,d,pi(o,e))?await this.holdAllWrites():await r.currentVersion()!==await r.heldVersion()&&
     await this.refresh()}async refresh(){await Promise.allSettled([this.inTurn(()=>this.holdCurrentFiles())])}async beforeDiscard(){let e=this.props.observed();if(!lt(
     e))return;let n=`replaced-in-epoch-${e.epochRecord?.promised.epoch}`,r=await Vn(this.props.dataDir,n).catch(Uc);r&&this.props.log(g("files-kept",{folder:r}))}async beforeImport(){
     let{server:e,observed:n}=this.props,{plan:r,incarnation:s}=n();if(r.persistent&&Wc(await e.info())&&await this.holdAllWrites(),n().incarnation?.pending!==s?.pending)
@@ -809,7 +809,7 @@ data:
     this.checkCopies(n);let o=E(e);if(o?.syncing&&this.note&&(this.note={...this.note,expectsSync:!0}),this.holding||!o||!Wc(o))return;let{replicationId:i,streamOffset:a=0}=o,
     d=[e.server.run,s.term.epoch,i,o.keys===0,e.incarnation?.record?.load?.state],c=[o.role,o.linkUp,o.rewriting,o.fileWrites,e.incarnation?.record?.id],l=[...d,...c,
     this.discardedId].join();if(l===this.checked?.state&&n<this.checked.dueAt){let{note:u}=this;u?.stream?.id===i&&a>u.stream.offset&&(this.note={...u,stream:{...u.
-    stream,offset:a}});return}this.checked={state:l,dueAt:n+VE},this.inTurn(()=>this.holdCurrentFiles(o)).catch(()=>{this.checked={state:l,dueAt:n+qE}})}holdAllWrites(){
+    stream,offset:a}});return}this.checked={state:l,dueAt:n+qE},this.inTurn(()=>this.holdCurrentFiles(o)).catch(()=>{this.checked={state:l,dueAt:n+GE}})}holdAllWrites(){
     let{held:e,props:n}=this;return this.inTurn(async()=>{await this.holdCurrentFiles(),!(!this.note||this.note.isExpendable)&&(n.snapshots&&await n.server.save().then(
     ()=>this.holdCurrentFiles()),await e.areComplete()||await e.hold(!0))}).catch(Uc)}async holdCurrentFiles(e){let{held:n,props:r}=this,s=await n.currentVersion(),
     o=s!==await n.heldVersion(),i=o||!e?await r.server.info():e,a=r.observed(),d=a.epochRecord;if(!d||!Wc(i))throw new Error("the server has not written its data to\
@@ -818,80 +818,80 @@ data:
     hold(!1,s);let l=oh(a,d,i,this.note);this.note=l.stream&&l.stream.id===this.discardedId?{...l,isExpendable:!0}:l;let u=p=>JSON.stringify(p,(f,m)=>f==="offset"?0:
     m);u(this.note)!==u(n.readNote())&&await n.writeNote(this.note)}awaitsSyncedFiles(e){let{held:n,note:r,props:s}=this;return(e.rewriting||s.snapshots)&&!!r&&ah(r,
     e)&&n.isAof}async isLastSnapshotOf(e){let n=await ce(this.props.dataDir);if(n?.format!=="snapshot"||!this.props.snapshots||!e||e.expectsSync)return!1;let{replicationId:r,
-    offset:s}=(await ke(n,"")).snapshot??{};return ts(e,{replicationId:r,streamOffset:s})}async keepHeld(){let{held:e,note:n,props:r}=this;n&&await Promise.allSettled(
+    offset:s}=(await ke(n,"")).snapshot??{};return rs(e,{replicationId:r,streamOffset:s})}async keepHeld(){let{held:e,note:n,props:r}=this;n&&await Promise.allSettled(
     [e.writeNote(n)]),await e.keep(`uncompared-in-epoch-${r.observed().epochRecord?.term.epoch}`),this.note=void 0,this.copiesDueAt=0}async checkCopies(e){let{dataDir:n}=this.
-    props;this.isCheckingCopies=!0,this.copiesDueAt=1/0,await(async()=>{let s=await lh(n,this.props.log),o=(await v.readdir((0,hi.join)(n,"redis"))).filter(i=>Xn(i,
-    "uncompared"));for(let i of o)await this.label(i);return s||o.length>0})().catch(()=>!0)&&(this.copiesDueAt=Math.min(this.copiesDueAt,e+GE)),this.isCheckingCopies=
-    !1}async label(e){let{dataDir:n,server:r,log:s}=this.props,o=this.props.observed(),i=o.epochRecord,a=i&&ui(o,i.term);if(!a||!E(o))return;let d=await r.info();if(!Fc(
-    o,i,d))return;let c=(0,hi.join)(n,"redis",e),l=Ce(ge((0,hi.join)(c,Po))),u=await ke(qn(c),"",l?.incarnation),p=l&&u.fault===void 0&&dh(o,a,d,l,u),f=await Wr(n,e,
+    props;this.isCheckingCopies=!0,this.copiesDueAt=1/0,await(async()=>{let s=await lh(n,this.props.log),o=(await v.readdir((0,yi.join)(n,"redis"))).filter(i=>zn(i,
+    "uncompared"));for(let i of o)await this.label(i);return s||o.length>0})().catch(()=>!0)&&(this.copiesDueAt=Math.min(this.copiesDueAt,e+YE)),this.isCheckingCopies=
+    !1}async label(e){let{dataDir:n,server:r,log:s}=this.props,o=this.props.observed(),i=o.epochRecord,a=i&&pi(o,i.term);if(!a||!E(o))return;let d=await r.info();if(!Fc(
+    o,i,d))return;let c=(0,yi.join)(n,"redis",e),l=Ce(ge((0,yi.join)(c,To))),u=await ke(qn(c),"",l?.incarnation),p=l&&u.fault===void 0&&dh(o,a,d,l,u),f=await Br(n,e,
     `${p?"covered":"replaced"}-in-epoch-${a.epoch}`);s(g(p?"files-covered":"files-kept",{folder:f}))}isInherited(e,n,r){let s=this.props.observed().plan.isDurable&&
-    n.wasMaster?0:void 0;return r!==void 0&&Ws({term:e,position:n,neededOffset:s},r)}inTurn(e){let n=Promise.resolve(this.holding).then(e),r=Promise.allSettled([n]).
+    n.wasMaster?0:void 0;return r!==void 0&&Bs({term:e,position:n,neededOffset:s},r)}inTurn(e){let n=Promise.resolve(this.holding).then(e),r=Promise.allSettled([n]).
     then(()=>{this.holding===r&&(this.holding=void 0)});return this.holding=r,n}};function Wc({loading:t,isOnDisk:e}){return!t&&e===!0}function Uc({message:t}){throw new Error(
-    `the server waits, because its data files cannot be kept before a sync: ${t}`)}var Bc=require("node:path");async function gi(t){let e=(0,Bc.join)(t,"redis","appendonlydir");try{for(let n of await v.readdir(e))n.endsWith(".incr.aof")&&await Ht((0,Bc.join)(e,n))}catch(n){
-    if(n.code!=="ENOENT")throw n}}var ph=require("node:crypto"),Si=require("node:fs"),wi=require("node:path"),bi=require("node:zlib");var ss=512,Jn=8,vi=class{path;file;constructor(e){this.path=(0,wi.join)(e,"epoch")}read(){try{let e=v.readFileSync(this.path),n=e.subarray(Jn,ss);return uh(n).equals(
-    e.subarray(0,Jn))?JSON.parse((0,bi.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
-    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async prepare(){return this.file??=await this.open(),this.file}async write(e){let n=a=>(0,bi.deflateRawSync)(
-    JSON.stringify(a),{memLevel:4,windowBits:10}),r=n(e);r.length>ss-Jn&&(r=n({...e,term:{...e.term,ancestry:void 0}}));let s=Buffer.alloc(ss);if(r.copy(s,Jn)<r.length)
-    throw new Error("the record exceeds one sector");uh(s.subarray(Jn)).copy(s);let o=await this.prepare(),{bytesWritten:i}=await o.write(s,0,ss,0);if(i<ss)throw new Error(
-    `only ${i} bytes of ${this.path} were written`)}async open(){let e=await v.open(this.path,Si.constants.O_WRONLY|Si.constants.O_CREAT|Si.constants.O_DSYNC,432);try{
-    return await Se((0,wi.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function uh(t){return(0,ph.createHash)("sha256").update(t).digest().subarray(0,
-    Jn)}var Ri=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=ln(this.dataDir);e==="outdated"&&!n&&v.existsSync(r)&&await Oe(r,!1);let s=n&&
-    e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Fe(this.dataDir,e);s?await Q(o,await co(this.dataDir)):await Oe(o,n),this.cached.set(e,n)}};function fh(t,e){let n=E(t);if(!n)return;if(Qe(t))return!1;if(e)return!0;if(n.loading)return!1;let r=n.streamOffset!==void 0;return x(t)?r&&!n.syncing:r||(n.keys??
-    0)>0}var mh="replica-serve-stale-data",hh=`${mh} no`,Ei=class{constructor(e,n){this.context=e;this.isElected=n}context;isElected;sent;tick(){let{observed:e,transport:n}=this.
+    `the server waits, because its data files cannot be kept before a sync: ${t}`)}var Bc=require("node:path");async function Si(t){let e=(0,Bc.join)(t,"redis","appendonlydir");try{for(let n of await v.readdir(e))n.endsWith(".incr.aof")&&await Ht((0,Bc.join)(e,n))}catch(n){
+    if(n.code!=="ENOENT")throw n}}var ph=require("node:crypto"),vi=require("node:fs"),bi=require("node:path"),Ri=require("node:zlib");var is=512,Qn=8,wi=class{path;file;constructor(e){this.path=(0,bi.join)(e,"epoch")}read(){try{let e=v.readFileSync(this.path),n=e.subarray(Qn,is);return uh(n).equals(
+    e.subarray(0,Qn))?JSON.parse((0,Ri.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
+    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async prepare(){return this.file??=await this.open(),this.file}async write(e){let n=a=>(0,Ri.deflateRawSync)(
+    JSON.stringify(a),{memLevel:4,windowBits:10}),r=n(e);r.length>is-Qn&&(r=n({...e,term:{...e.term,ancestry:void 0}}));let s=Buffer.alloc(is);if(r.copy(s,Qn)<r.length)
+    throw new Error("the record exceeds one sector");uh(s.subarray(Qn)).copy(s);let o=await this.prepare(),{bytesWritten:i}=await o.write(s,0,is,0);if(i<is)throw new Error(
+    `only ${i} bytes of ${this.path} were written`)}async open(){let e=await v.open(this.path,vi.constants.O_WRONLY|vi.constants.O_CREAT|vi.constants.O_DSYNC,432);try{
+    return await Se((0,bi.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function uh(t){return(0,ph.createHash)("sha256").update(t).digest().subarray(0,
+    Qn)}var Ei=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=ln(this.dataDir);e==="outdated"&&!n&&v.existsSync(r)&&await Oe(r,!1);let s=n&&
+    e==="outdated";if(this.cached.get(e)===n&&!s)return;let o=Fe(this.dataDir,e);s?await Q(o,await uo(this.dataDir)):await Oe(o,n),this.cached.set(e,n)}};function fh(t,e){let n=E(t);if(!n)return;if(Qe(t))return!1;if(e)return!0;if(n.loading)return!1;let r=n.streamOffset!==void 0;return x(t)?r&&!n.syncing:r||(n.keys??
+    0)>0}var mh="replica-serve-stale-data",hh=`${mh} no`,Ai=class{constructor(e,n){this.context=e;this.isElected=n}context;isElected;sent;tick(){let{observed:e,transport:n}=this.
     context,{server:r}=e,s=fh(e,this.isElected()),o=n.localServer,i=this.sent?.run===r.run&&this.sent?.mayServe===s;return s===void 0||i||!o||(this.sent={run:r.run,
-    mayServe:s},o.ask(["CONFIG","SET",mh,s?"yes":"no"],({kind:a})=>{a!=="reply"&&(this.sent=void 0)})),1/0}};var Eh=require("node:path");var Ue=require("node:fs"),wh=require("node:net"),Qn=require("node:path"),bh=require("node:tls");var yh=require("node:fs"),gh=require("node:net"),Sh=require("node:path");function kt(t){return t.replace(/\.$/,"")}function vh(t){try{let[e=[],n=[]]=(0,yh.readFileSync)(
+    mayServe:s},o.ask(["CONFIG","SET",mh,s?"yes":"no"],({kind:a})=>{a!=="reply"&&(this.sent=void 0)})),1/0}};var Eh=require("node:path");var Ue=require("node:fs"),wh=require("node:net"),Zn=require("node:path"),bh=require("node:tls");var yh=require("node:fs"),gh=require("node:net"),Sh=require("node:path");function kt(t){return t.replace(/\.$/,"")}function vh(t){try{let[e=[],n=[]]=(0,yh.readFileSync)(
     Hc(t),"utf8").split(`
     `).map(s=>s.split(" ").filter(o=>(0,gh.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function Hc({runDir:t}){return(0,Sh.join)(t,"located")}function Ai(t,e){let n=(r,s)=>r.map((o,i)=>[kt(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
-    sentinels,e.sentinels)])}var YE=/^tls\.([0-9a-f]{16})$/,xi=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
+    function Hc({runDir:t}){return(0,Sh.join)(t,"located")}function xi(t,e){let n=(r,s)=>r.map((o,i)=>[kt(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.
+    sentinels,e.sentinels)])}var KE=/^tls\.([0-9a-f]{16})$/,Mi=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
     return this.certificate}get secureContext(){return this.context}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.
     id),clients:e,transition:n}}activate(e){let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){
     return(r,s)=>{let o=r===this.settings.local?e:r,i=(0,wh.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},
     ...a&&{rejectUnauthorized:!1}};return{host:n.get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,bh.createSecureContext)({cert:n,key:r,ca:s,minVersion:"\
     TLSv1.2"}),i=this.folder(e),a=`${i}.new`;(0,Ue.rmSync)(a,{recursive:!0,force:!0}),(0,Ue.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))
-    (0,Ue.writeFileSync)((0,Qn.join)(a,ne[d]),c,{mode:384});try{(0,Ue.renameSync)(a,i)}catch(d){if((0,Ue.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].
-    includes(d.code??""))throw d}return q((0,Qn.join)(this.settings.runDir,pp),(0,Qn.basename)(i)),o}removeAllExcept(...e){for(let n of(0,Ue.readdirSync)(this.settings.
-    runDir)){let[,r]=YE.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,Ue.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Qn.join)(this.settings.runDir,
+    (0,Ue.writeFileSync)((0,Zn.join)(a,ne[d]),c,{mode:384});try{(0,Ue.renameSync)(a,i)}catch(d){if((0,Ue.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].
+    includes(d.code??""))throw d}return q((0,Zn.join)(this.settings.runDir,pp),(0,Zn.basename)(i)),o}removeAllExcept(...e){for(let n of(0,Ue.readdirSync)(this.settings.
+    runDir)){let[,r]=KE.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,Ue.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,Zn.join)(this.settings.runDir,
     `tls.${e}`)}};function Vc(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function Rh(t,e){return Ze(t)?{servers:t.servers.map(kt),sentinels:t.sentinels.map(kt)}:
-    e}function Zn(t,{clients:e}){return{host:os(t),asClient:e!=="none",now:Date.now()}}function os({hasServer:t,servers:e,sentinels:n,ordinal:r}){return kt((t?e:n)[r])}
-    function Ze({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var KE=1e3,Mi=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
+    e}function er(t,{clients:e}){return{host:as(t),asClient:e!=="none",now:Date.now()}}function as({hasServer:t,servers:e,sentinels:n,ordinal:r}){return kt((t?e:n)[r])}
+    function Ze({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var XE=1e3,Oi=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
     retryAt)return this.retryAt;let r=(0,Eh.join)(this.context.settings.runDir,Su);try{return q(r,n),this.written=n,1/0}catch(s){return this.context.log(W(`volume: \
-    cannot write ${r}: ${s.message}`)),this.retryAt=e+KE,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s,memberNames:o}=this.context;return{
+    cannot write ${r}: ${s.message}`)),this.retryAt=e+XE,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s,memberNames:o}=this.context;return{
     ...pe("gateway",r.used),tlsDir:Ze(e)?s?.config.dir:void 0,peers:n.servers.filter(i=>i!==n.me),aliases:o.aliases,required:n.minReplicas,timeoutMs:n.downAfter}}};
-    function Ah({engine:t,gatewayPort:e,isDurable:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==void 0?["-client|capa"]:[]]}var XE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],zE=1e3,JE=1e4,qc=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
-    let{setup:s=[]}=e;this.link=new Ae({...e,setup:[...s,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?zE:JE,r=ot(this.attemptAt,n);
+    function Ah({engine:t,gatewayPort:e,isDurable:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==void 0?["-client|capa"]:[]]}var zE=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],JE=1e3,QE=1e4,qc=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    let{setup:s=[]}=e;this.link=new Ae({...e,setup:[...s,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?JE:QE,r=ot(this.attemptAt,n);
     return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),ot(e,n))}};function xh(t,e){let{settings:n,
-    plan:r}=t,s=Mr(t,r.hasSentinel?n.local:r.nearest);return new qc(s,XE,e)}var Oh=require("node:fs"),kh=require("node:http");var Mh=1e3,QE=1e3,ZE="/-/reload";function Ph({exporter:t},e){t&&!(0,Oh.existsSync)(t.passwordsFile)&&Ih(t.passwordsFile,"{}",e)}var Oi=class{constructor(e,n,r){
+    plan:r}=t,s=kr(t,r.hasSentinel?n.local:r.nearest);return new qc(s,zE,e)}var Oh=require("node:fs"),kh=require("node:http");var Mh=1e3,ZE=1e3,eA="/-/reload";function Ph({exporter:t},e){t&&!(0,Oh.existsSync)(t.passwordsFile)&&Ih(t.passwordsFile,"{}",e)}var ki=class{constructor(e,n,r){
     this.settings=e;this.passwords=n;this.log=r}settings;passwords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){let{exporter:n}=this.settings;if(!n)
     return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Mh&&(this.triedAt=e,s&&Ih(n.passwordsFile,r,this.log)&&(this.
     written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Mh:1/0}fileContent(){let{local:e,serverPort:n,sentinelPort:r}=this.
     settings,s=Ze(this.settings)?"rediss":"redis",{user:o,password:i}=pe("exporter",this.passwords.used),a=[n,r].map(d=>[`${s}://${o}@${e}:${d}`,i]);return JSON.stringify(
-    Object.fromEntries(a))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:ZE,timeout:QE,
+    Object.fromEntries(a))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:eA,timeout:ZE,
     agent:!1},s=await bn((0,kh.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function Ih(t,e,n){
-    try{return q(t,e),!0}catch{return n(W(`volume: ${t} cannot be written, so the exporter keeps using the previous passwords`)),!1}}function ki({plan:t,memberNames:e},{id:n,host:r}){return t.sentinelIds.includes(n)||t.sentinels.includes(e.canonical(r))}function Pi({plan:t,settings:e,memberNames:n},{
-    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var _h=1e4,is=1e3,eA=2,tA=10,nA=5,rA=5e3;function Yc(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Nh(t,e,n){let{secret:r,
-    used:s,accepted:o}=t;if(r.value===void 0)return sA(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
-    r.value!==o?Lh(i,s,r.value,"a new password"):r.value===o?oA(t,i,o,n):iA(t,i,n)}function sA(t,e){if(t.ignored===e)return Dh(t,"the Secret cannot be used");let n=[
-    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function oA(t,e,n,r){
+    try{return q(t,e),!0}catch{return n(W(`volume: ${t} cannot be written, so the exporter keeps using the previous passwords`)),!1}}function Pi({plan:t,memberNames:e},{id:n,host:r}){return t.sentinelIds.includes(n)||t.sentinels.includes(e.canonical(r))}function Ii({plan:t,settings:e,memberNames:n},{
+    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var _h=1e4,ds=1e3,tA=2,nA=10,rA=5,sA=5e3;function Yc(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Nh(t,e,n){let{secret:r,
+    used:s,accepted:o}=t;if(r.value===void 0)return oA(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
+    r.value!==o?Lh(i,s,r.value,"a new password"):r.value===o?iA(t,i,o,n):aA(t,i,n)}function oA(t,e){if(t.ignored===e)return Dh(t,"the Secret cannot be used");let n=[
+    g("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function iA(t,e,n,r){
     let{orders:s,log:o,memory:i}=Ch(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
     return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
     return Th(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
     length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+_h)return{memory:f,
-    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=eA*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
-    n"}:Th(t,f,n,o,"all members accept the new password")}function iA(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:Ch(t,e,"us\
-    e");return o.memory.settled||!t.parts.includes("sentinel")?r?Dh(o.memory,"the Secret was changed back"):{...o,...Gc(t)}:aA(t,o,n)}function aA(t,e,n){let r=[...e.
-    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%tA===
-    nA)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Gc(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
-    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=rA;(u||
-    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*is>a+_h,S=c.length>0?
+    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=tA*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
+    n"}:Th(t,f,n,o,"all members accept the new password")}function aA(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:Ch(t,e,"us\
+    e");return o.memory.settled||!t.parts.includes("sentinel")?r?Dh(o.memory,"the Secret was changed back"):{...o,...Gc(t)}:dA(t,o,n)}function dA(t,e,n){let r=[...e.
+    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%nA===
+    rA)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Gc(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
+    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=sA;(u||
+    m)&&(r.push({do:"reconnect-sentinel"}),s.push(g("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*ds>a+_h,S=c.length>0?
     {why:`refused by ${c.join(" ")}`,isStable:!1}:Gc(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...S}}
     function Gc({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function Ch(t,e,n){
     let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
     o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?g("password-changed",{acceptedBy:i}):g("password-used",{by:i})),{orders:r,
     log:s,memory:{...o,isLogged:!0}}}function Th(t,e,n,r,s){return{...Lh(e,n,t.used,s),log:r}}function Lh({surveyedAt:t},e,n,r){return{memory:{...Yc(),surveyedAt:t},
-    orders:[{do:"activate",used:e,accepted:n}],why:r}}function Dh(t,e){return{memory:t,orders:[],why:e}}var dA=3e3,cA=4,Ii=class{constructor(e,n=Nh){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Yc();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
+    orders:[{do:"activate",used:e,accepted:n}],why:r}}function Dh(t,e){return{memory:t,orders:[],why:e}}var cA=3e3,lA=4,Ti=class{constructor(e,n=Nh){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Yc();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
     NEGATIVE_INFINITY;generation=0;tick(e){return e>=this.due&&(this.checkedAt=e,this.run(!0)),this.due}get due(){return ot(this.checkedAt,this.status.state==="stab\
-    le"?dA:is)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<cA;u++){let{used:p,accepted:f}=n.active,
+    le"?cA:ds)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<lA;u++){let{used:p,accepted:f}=n.active,
     m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,survey:s},{memory:y,orders:S,log:w=[],why:A,isStable:b}=this.decide(m,this.
     memory,l),R=this.memory;this.memory=y,this.status={state:b?"stable":"rotating",text:A};for(let X of w)n.log(X);let O=S.find(X=>X.do==="activate");if(!O){for(let X of S)
     this.execute(X);return}if(!n.activate(O.used,O.accepted)){this.memory=R;return}this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,
@@ -900,9 +900,9 @@ data:
     if(this.surveying)return;this.surveying=!0;let{host:n,generation:r}=this,s=n.now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:l})=>c.includes(l)).map(({who:l})=>l),
     a=c=>{if(this.surveying=!1,r!==this.generation)return;let l=i("silent","refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:l,
     ...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a({masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:l})=>c&&l==="reply")?n.askMaster(
-    d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,seesDown:!1})})}};var Ti=class{constructor(e,n){this.context=e;this.sentinelOrders=n}context;sentinelOrders;driver=new Ii(this);get status(){return this.driver.status}tick(e){return this.
+    d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,seesDown:!1})})}};var _i=class{constructor(e,n){this.context=e;this.sentinelOrders=n}context;sentinelOrders;driver=new Ti(this);get status(){return this.driver.status}tick(e){return this.
     driver.tick(e)}get plan(){return this.context.plan}get secret(){return _e(this.context.settings.internalPasswordFile)}get active(){let{used:e,accepted:n}=this.context.
-    passwords;return{used:e,accepted:n}}get parts(){return _i(this.plan)}now(){return this.context.clock.now()}log(e){this.context.log(e)}activate(e,n){try{return this.
+    passwords;return{used:e,accepted:n}}get parts(){return Ni(this.plan)}now(){return this.context.clock.now()}log(e){this.context.log(e)}activate(e,n){try{return this.
     context.passwords.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,s=`volume: the passwords in ${r} cannot be written, so the previous password \
     stays in use`;return this.log(W(s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){let s=Kc(this.context,e),o=this.commands(e,n);s&&o.length>
     0?s.runAll(o).then(r):r(s!==void 0)}commands(e,n){let{settings:r,accounts:s,passwords:o}=this.context,i=s.internalUserCommands(e);return n==="accept"?i:e==="ser\
@@ -910,34 +910,34 @@ data:
     i=o.sentinels.get(r.nearest)?.view?.master,a=async(c,l,u)=>({who:`${c}:${l}`,kind:await this.ping(c,l,e),isMaster:u}),d=[...r.servers.map(c=>a(c,s.serverPort,c===
     i)),...r.sentinels.map(c=>a(c,s.sentinelPort,!1))];Promise.all(d).then(n)}askMaster(e,n){let{plan:r,settings:s,observed:o}=this.context,i=o.sentinels.get(r.nearest)?.
     view?.master;i===void 0?n("silent"):this.ping(i,s.serverPort,e).then(n)}async ping(e,n,r){let{endpointOf:s}=this.context,o={...s(e,n),...pe("agent",r)};return(await Xe(
-    o,["PING"],Ar,ze)).kind}async askSeesPeerDown(e){let{context:n}=this,r=n.transport.askSentinel.bind(n.transport),[s,o,i]=await Promise.all([r("MASTER"),r("REPLI\
-    CAS"),r("SENTINELS")]),a=[dt(s).master,...ct(o).filter(d=>Pi(n,d)),...xr(i).filter(d=>ki(n,d))];e(n.plan.hasSentinel&&a.some(({flags:d})=>d.includes("s_down")))}};
-    function _i({hasServer:t,hasSentinel:e}){return[...t?["server"]:[],...e?["sentinel"]:[]]}function Kc({transport:t,plan:e},n){return n==="server"?t.servers.link(
-    e.me):t.sentinels.link(e.nearest)}var Ni=class{constructor(e,n){this.context=e;this.userPasswords=n;for(let r of n.users)n.hashesOf(r.id).length>1&&this.markPending(r);this.poll()}context;userPasswords;schedule=new J(
-    is);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.userPasswords.users.map(e=>[e.id,this.stateOf(e)]))}tick(e){
-    if(this.schedule.startIfDue(e)){this.poll();for(let n of _i(this.context.plan))this.apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(
-    e.id).length;return n===0?{state:"missing",text:"no password"}:n===1?{state:"stable",text:"one password"}:{state:"rotating",text:_i(this.context.plan).some(s=>this.
+    o,["PING"],Mr,ze)).kind}async askSeesPeerDown(e){let{context:n}=this,r=n.transport.askSentinel.bind(n.transport),[s,o,i]=await Promise.all([r("MASTER"),r("REPLI\
+    CAS"),r("SENTINELS")]),a=[dt(s).master,...ct(o).filter(d=>Ii(n,d)),...Or(i).filter(d=>Pi(n,d))];e(n.plan.hasSentinel&&a.some(({flags:d})=>d.includes("s_down")))}};
+    function Ni({hasServer:t,hasSentinel:e}){return[...t?["server"]:[],...e?["sentinel"]:[]]}function Kc({transport:t,plan:e},n){return n==="server"?t.servers.link(
+    e.me):t.sentinels.link(e.nearest)}var Ci=class{constructor(e,n){this.context=e;this.userPasswords=n;for(let r of n.users)n.hashesOf(r.id).length>1&&this.markPending(r);this.poll()}context;userPasswords;schedule=new J(
+    ds);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.userPasswords.users.map(e=>[e.id,this.stateOf(e)]))}tick(e){
+    if(this.schedule.startIfDue(e)){this.poll();for(let n of Ni(this.context.plan))this.apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(
+    e.id).length;return n===0?{state:"missing",text:"no password"}:n===1?{state:"stable",text:"one password"}:{state:"rotating",text:Ni(this.context.plan).some(s=>this.
     pending[s].has(e))?"two passwords, not applied yet":"two passwords"}}poll(){let{log:e,settings:n}=this.context;try{for(let{user:r,changed:s,fault:o}of this.userPasswords.
     refresh())this.logProblem(r.id,o),s&&(this.markPending(r),this.userPasswords.hashesOf(r.id).length>1&&e(g("user-password-changed",{user:r.id,accepted:"both"})))}catch{
     e(W(`volume: the passwords in ${n.passwordsDir} cannot be written, so the previous passwords stay in use`))}}markPending(e){for(let n of e.parts)this.pending[n].
     add(e)}logProblem(e,n){if(this.faults.get(e)===n||(this.faults.set(e,n),n===void 0))return;let r=this.userPasswords.hashesOf(e).length===0?"the user cannot log \
     in":"the previous password stays in use";this.context.log(g("user-password-ignored",{user:e,reason:n},`; ${r}`))}apply(e){let{accounts:n}=this.context,r=Kc(this.
     context,e);for(let s of this.pending[e]){let o=n.userPasswordCommand(s);r?.request(o).then(({kind:i})=>{i==="reply"&&o.join()===n.userPasswordCommand(s).join()&&
-    this.pending[e].delete(s)})}}};var Ci=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){return this.memoryLimit>1073741824&&this.
+    this.pending[e].delete(s)})}}};var Li=class{constructor(e,n,r){this.redis=e;this.memoryLimit=n;this.isMaster=r}redis;memoryLimit;isMaster;timer;tick(){return this.memoryLimit>1073741824&&this.
     isMaster()?this.timer??=setInterval(()=>this.check(),50).unref():(clearInterval(this.timer),this.timer=void 0),1/0}check(){let e=this.redis.runningToken;try{e!==
-    void 0&&this.redis.order("check",e)}catch{}}};var lA=2e3,Fh=2e3,Li=class{constructor(e,n,r){this.context=e;this.volume=n;this.enqueue=r}context;volume;enqueue;checks=new J(lA);tick(e){let n=E(this.context.observed)?.
+    void 0&&this.redis.order("check",e)}catch{}}};var uA=2e3,Fh=2e3,Di=class{constructor(e,n,r){this.context=e;this.volume=n;this.enqueue=r}context;volume;enqueue;checks=new J(uA);tick(e){let n=E(this.context.observed)?.
     loading===!1;return this.checks.startIfDue(e)&&n&&this.volume.isConverting&&this.advance(),this.checks.due}async advance(){let{context:e,volume:n}=this,r=e.transport.
-    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Fh)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],Fh)}};var uA=6e4,pA=5e3,fA=500,Di=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
-    this.dueAt&&(this.dueAt=ot(e,this.aheadMs===void 0?pA:uA),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
-    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=mA(r,s);let o=Math.abs(this.aheadMs??0)>=Zr;o!==this.isSkewed&&n(o?g("clock-skewed",{
+    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Fh)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],Fh)}};var pA=6e4,fA=5e3,mA=500,Fi=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
+    this.dueAt&&(this.dueAt=ot(e,this.aheadMs===void 0?fA:pA),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
+    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=hA(r,s);let o=Math.abs(this.aheadMs??0)>=ts;o!==this.isSkewed&&n(o?g("clock-skewed",{
     aheadMs:Math.round(this.aheadMs??0)}):g("clock-in-sync")),this.isSkewed=o}async query(e){let n=Date.now(),r=await this.servers.link(e)?.replyTo(["INFO","server"]),
-    s=Date.now(),o=Number(z(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=fA&&Number.isFinite(o)?o-(n+s)/2:void 0}};function mA(t,e){let n=e.
+    s=Date.now(),o=Number(z(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=mA&&Number.isFinite(o)?o-(n+s)/2:void 0}};function hA(t,e){let n=e.
     filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(
-    t-o)?t-s:t-o}var jh=require("node:path");var hA=6e4,yA=65536,Fi=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new J(hA);get bytes(){return this.
+    t-o)?t-s:t-o}var jh=require("node:path");var yA=6e4,gA=65536,ji=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new J(yA);get bytes(){return this.
     status?.limit??this.planned}tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=I((0,jh.join)(
-    e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=this.status?.isLowered,a=o<=s-yA;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,
+    e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=this.status?.isLowered,a=o<=s-gA;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,
     this.status?.isLowered&&!i&&n(g("memory-limit-lowered",{limitBytes:o,plannedBytes:s}));let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",
-    d)}catch{}}};var $h=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Wh(t){let e=o=>re(t,o,0),n=(o,i)=>re(wr(t.
+    d)}catch{}}};var $h=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Wh(t){let e=o=>re(t,o,0),n=(o,i)=>re(Rr(t.
     get(o)??""),i,0),r=(o,i)=>[...t.keys()].filter(a=>o.test(a)).reduce((a,d)=>a+n(d,i),0),s=t.get("maxmemory_policy")??"";return{usedMemory:e("used_memory")-e("mem\
     _not_counted_for_evict"),residentMemory:e("used_memory_rss"),maxmemory:e("maxmemory"),maxmemoryPolicy:s,canEvict:s.startsWith("allkeys")||s.startsWith("volatile")&&
     r(/^db\d+$/,"expires")>0,keys:r(/^db\d+$/,"keys"),clients:e("connected_clients")+e("connected_slaves"),maxClients:e("maxclients"),hasAofWriteFailed:t.get("aof_l\
@@ -945,138 +945,136 @@ data:
     "total_commands_processed"),commandSeconds:r(/^cmdstat_/,"usec")/1e6,cpuSeconds:e("used_cpu_sys_main_thread")+e("used_cpu_user_main_thread"),hits:e("keyspace_hi\
     ts"),misses:e("keyspace_misses"),evictedKeys:e("evicted_keys"),errors:e("total_error_replies"),oomErrors:n("errorstat_OOM","count"),refusedSubscriptions:n("cmds\
     tat_subscribe","rejected_calls"),"maxmemory-clients":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e(
-    "rejected_connections")}}}var Kh=require("node:path");var Qc=require("node:path");var gA=.75,SA=.5,vA=.1,wA=.01,Uh=16*2**20;function Xc({limit:t,configured:e}){return Math.max(gA*t,ii(e))}function Bh(t,e,n){let{limit:r,configured:s,current:o,
-    isCache:i}=n;if(!i)return s;let a=[t,...e],d=Xc(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=SA*(r-d)*Math.max(0,1-t.used/s),l=a.map(({used:f,dataset:m,
-    occupied:y})=>Math.max(f+d+c-y,f-m+vA*s)),u=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-Uh))),p=Math.min(wA*s,Uh/2);return u<s&&Math.abs(u-o)<p?o:u}var qh="maxmemory-lowered.json",bA=4e5,zc=100,Jc=1e4,RA=2**18,EA=Jc+2e3,Hh=["INFO","memory","replication"];function Gh(t){return JSON.parse(I((0,Qc.join)(t,qh))??
-    "null")??void 0}function Yh(t,e){let n=Gh(t);return n?.run===e?n?.configured:void 0}var ji=class{constructor(e){this.context=e;this.lowering=Gh(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
+    "rejected_connections")}}}var Kh=require("node:path");var Qc=require("node:path");var SA=.75,vA=.5,wA=.1,bA=.01,Uh=16*2**20;function Xc({limit:t,configured:e}){return Math.max(SA*t,ai(e))}function Bh(t,e,n){let{limit:r,configured:s,current:o,
+    isCache:i}=n;if(!i)return s;let a=[t,...e],d=Xc(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=vA*(r-d)*Math.max(0,1-t.used/s),l=a.map(({used:f,dataset:m,
+    occupied:y})=>Math.max(f+d+c-y,f-m+wA*s)),u=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-Uh))),p=Math.min(bA*s,Uh/2);return u<s&&Math.abs(u-o)<p?o:u}var qh="maxmemory-lowered.json",RA=4e5,zc=100,Jc=1e4,EA=2**18,AA=Jc+2e3,Hh=["INFO","memory","replication"];function Gh(t){return JSON.parse(I((0,Qc.join)(t,qh))??
+    "null")??void 0}function Yh(t,e){let n=Gh(t);return n?.run===e?n?.configured:void 0}var $i=class{constructor(e){this.context=e;this.lowering=Gh(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
     return this.lowering?.run===this.run?this.lowering?.configured:void 0}tick(){return!this.isScheduled&&(this.isMaster||this.checkedRun!==this.run)&&this.schedule(
     0),this.checkedRun=this.run,1/0}get run(){return this.context.observed.server.run}get isMaster(){return E(this.context.observed)?.role==="master"}schedule(e){if(this.
     isScheduled=this.isMaster||this.loweredFrom!==void 0,!this.isScheduled)return;let n=()=>this.check().catch(r=>(this.context.log(W(`lowering maxmemory: ${r.message}`)),
     Jc));setTimeout(async()=>this.schedule(await n()),e).unref()}async check(){let{plan:e,settings:n,clock:r,transport:s}=this.context,o=s.localServer,i=await o?.replyTo(
     Hh);if(!o||typeof i!="string")return zc;let a=z(i),d=re(a,"maxmemory",0),c=this.loweredFrom??d,l=Vh(a),u=[...this.replicas.values()].filter(({at:b})=>r.now()-b<
-    EA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?Bh(l,u,f):c;await this.
+    AA),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?Bh(l,u,f):c;await this.
     apply(o,m,c);let y=[{...l,address:e.me},...u];for(let{address:b,resident:R}of y)R>Xc(f)&&s.servers.link(b)?.request(["MEMORY","PURGE"]);let S=m<c,w=re(a,"master\
-    _repl_offset",0);(S||Math.abs(w-this.replicasReadAtOffset)>=RA)&&this.readReplicas(w);let A=n.memory-Math.max(...y.map(({resident:b})=>b));return S?zc:Math.min(
-    Jc,Math.max(zc,A/bA))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=z(String(await r.servers.link(
+    _repl_offset",0);(S||Math.abs(w-this.replicasReadAtOffset)>=EA)&&this.readReplicas(w);let A=n.memory-Math.max(...y.map(({resident:b})=>b));return S?zc:Math.min(
+    Jc,Math.max(zc,A/RA))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=z(String(await r.servers.link(
     i)?.replyTo(Hh)));a.get("master_link_status")==="up"&&this.replicas.set(i,{...Vh(a),address:i,at:s.now()})};for(let{address:i,online:a}of E(n)?.replicas??[])a&&
     o(i)}async apply(e,n,r){let{settings:s,log:o}=this.context,i=(0,Qc.join)(s.runDir,qh);if(this.loweredFrom===void 0){if(n===r)return;let d={run:this.run,configured:r};
     q(i,JSON.stringify(d)),this.lowering=d,o(g("maxmemory-lowered",{maxmemoryBytes:n}))}!await e.runAll([["CONFIG","SET","maxmemory",`${n}`]])||n!==r||(H(i),this.lowering=
     void 0,o(g("maxmemory-restored",{maxmemoryBytes:n})))}};function Vh(t){let e=s=>re(t,s,0),n=e("used_memory")-e("mem_not_counted_for_evict"),r=e("mem_fragmentati\
-    on_bytes")-Math.max(0,e("allocator_rss_bytes"));return{used:n,dataset:e("used_memory_dataset"),resident:e("used_memory_rss"),occupied:n+r}}var AA="server-baseline.json",xA=[/^(activedefrag$|repl-diskless-sync-|tls-.*-file$|shutdown-on-sigterm$|(master|primary)user$)/,/^replica(of|-priority|-announce-ip|-serve-stale-data)$/,
-    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function Xh(t,e,n){let r=await MA(t,n);if(!r)return;let s=OA(r,(0,Kh.join)(e,AA)),o=`${Yh(e,n)??
+    on_bytes")-Math.max(0,e("allocator_rss_bytes"));return{used:n,dataset:e("used_memory_dataset"),resident:e("used_memory_rss"),occupied:n+r}}var xA="server-baseline.json",MA=[/^(activedefrag$|repl-diskless-sync-|tls-.*-file$|shutdown-on-sigterm$|(master|primary)user$)/,/^replica(of|-priority|-announce-ip|-serve-stale-data)$/,
+    /pass|auth|secret|token/,/slave|ziplist|^lua-time-limit$/];async function Xh(t,e,n){let r=await OA(t,n);if(!r)return;let s=kA(r,(0,Kh.join)(e,xA)),o=`${Yh(e,n)??
     r.settings.maxmemory}`;return{users:r.users.filter(i=>!s.users.includes(i)),settings:Object.entries({...r.settings,maxmemory:o}).map(([i,a])=>({setting:i,found:a,
-    expected:s.settings[i]??a})).filter(({found:i,expected:a})=>i!==a)}}async function MA(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),t.replyTo(["CO\
-    NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!Zf(o)&&!xA.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
-    no)),settings:Object.fromEntries([...xe(r)].filter(([o])=>s(o)))}}function OA(t,e){let n=JSON.parse(I(e)??"null");return n?.run===t.run?n:(q(e,JSON.stringify(t)),
-    t)}var kA=1500;async function $i(t,{local:e,gatewayPort:n}){let r=t.filter(i=>!Bp(i)).map(Vp);if(n===void 0)return Hd(r);let o=await ni({host:e,port:n,path:Ru,method:"\
-    POST",agent:!1,timeout:kA}).then(i=>JSON.parse(i)).catch(()=>[]);return Hd([...r,...o])}var as=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[re(e,"unexpected_error_replies",0),PA(
+    expected:s.settings[i]??a})).filter(({found:i,expected:a})=>i!==a)}}async function OA(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),t.replyTo(["CO\
+    NFIG","GET","*"])]);if(!n||!r||!K(n))return;let s=o=>!Zf(o)&&!MA.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("replica:")&&!o.startsWith(
+    so)),settings:Object.fromEntries([...xe(r)].filter(([o])=>s(o)))}}function kA(t,e){let n=JSON.parse(I(e)??"null");return n?.run===t.run?n:(q(e,JSON.stringify(t)),
+    t)}var PA=1500;async function Wi(t,{local:e,gatewayPort:n}){let r=t.filter(i=>!Bp(i)).map(Vp);if(n===void 0)return Hd(r);let o=await Xn({host:e,port:n,path:Ru,method:"\
+    POST",agent:!1,timeout:PA}).then(i=>JSON.parse(i)).catch(()=>[]);return Hd([...r,...o])}var cs=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[re(e,"unexpected_error_replies",0),IA(
     e)],o=r>this.rejections&&e.get("role")==="slave",i=[...s].filter(([l,u])=>u>(this.failures.get(l)??0));[this.rejections,this.failures]=[r,s];let a=i.map(([l])=>l).
     filter(l=>!this.found.has(l));if(!o||a.length===0)return[];let d=await n.replyTo(["COMMAND","INFO",...a]),c=a.filter((l,u)=>{let p=d&&K(d)?d[u]:void 0,f=p&&K(p)?
-    p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function PA(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
-    return new Map(e.map(([n,r])=>[n.slice(8).toUpperCase(),re(wr(r),"failed_calls",0)]))}var Zc=6e4,zh=Zc+1e4,Jh=5e3,Wi=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.counters,o=s!==void 0&&r.commands<
+    p[2]:void 0;return f&&K(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function IA(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
+    return new Map(e.map(([n,r])=>[n.slice(8).toUpperCase(),re(Rr(r),"failed_calls",0)]))}var Zc=6e4,zh=Zc+1e4,Jh=5e3,Ui=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.counters,o=s!==void 0&&r.commands<
     s.commands;for(let i of Object.keys(r))s&&r[i]>(o?0:s[i])&&this.increasedAt.set(i,n);this.latest={at:n,workload:e},this.baselines=o?[]:this.baselines.filter(i=>n-
     i.at<zh),n-(this.baselines.at(-1)?.at??-1/0)>=Jh&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.at>zh)return;let{at:n,workload:r}=this.
     latest,s=this.baselines.findLast(i=>n-i.at>=Jh)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?jm(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
-    fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var IA=500,er=1500,TA=["SET",ut,"","XX"],Ui=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new Wi;refusal;changedUsers=[];runtimeChanges;rejected=new as;run;firstPermissions=new Map;readings=new J(
+    fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var TA=500,tr=1500,_A=["SET",ut,"","XX"],Bi=class{constructor(e,n){this.context=e;this.shouldAcceptWrites=n}context;shouldAcceptWrites;history=new Ui;refusal;changedUsers=[];runtimeChanges;rejected=new cs;run;firstPermissions=new Map;readings=new J(
     Zc);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
-    new as,this.firstPermissions.clear()),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.
-    refreshing||e-this.refreshedAt<IA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),
-    this.refreshing)}get link(){return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...$h],er);if(e?.kind!=="reply")return;
+    new cs,this.firstPermissions.clear()),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.
+    refreshing||e-this.refreshedAt<TA?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),
+    this.refreshing)}get link(){return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...$h],tr);if(e?.kind!=="reply")return;
     let n=z(String(e.reply)),r=Wh(n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(
     n)])}async readRejections(e){let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(g("command-rejected",{command:r}))}async readChanges(){
     let{link:e,context:n}=this,{run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await Xh(e,n.settings.runDir,r)}catch(s){n.log(W(`volume: ${s.
-    message}`))}}async readUsers(){let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],er);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.
-    reply.map(i=>String(i).replace(/ \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(no))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=
+    message}`))}}async readUsers(){let{userPasswords:e}=this.context,n=await this.link?.request(["ACL","LIST"],tr);if(n?.kind!=="reply"||!K(n.reply))return;let r=n.
+    reply.map(i=>String(i).replace(/ \(~\* [^)]*\)/,"").split(" ")),o=r.some(([,i])=>i?.startsWith(so))?[]:e.users.filter(({parts:i})=>i.includes("server"));this.changedUsers=
     o.flatMap(({id:i,name:a})=>{let d=r.find(([,l])=>l===a)?.slice(2),c=this.changeOf(a,d,e.hashesOf(i));return c?{name:a,change:c}:[]})}changeOf(e,n,r){if(!n)return"\
     was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0){if(n.includes("\
     off"))return"is disabled";if(!r.some(o=>n.includes(`#${o}`)))return"has another password";if(!/\+@write|-@write( -\S+)* \+/.test(s))return s===this.firstPermissions.
     get(e)?void 0:"has other permissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ae(dn(this.context,this.context.settings.
-    local,"test-write")),n=await e.request(TA,er);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){
+    local,"test-write")),n=await e.request(_A,tr);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){
     if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=Ne(e),{clients:r=0,maxClients:s=1/0}=this.
     history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():
-    {reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],er),n=e?.kind===
-    "reply"?Wt(String(e.reply)):[],[r]=await $i(n,this.context.settings);return{reason:"MaxClients",message:r?`${r.connections} of them come from ${r.host}.`:""}}};function Qh(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
-    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Zh(t,e,n){
-    let{master:r,sentinel:s,isChangingMaster:o}=t,i=_A(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
+    {reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],tr),n=e?.kind===
+    "reply"?Wt(String(e.reply)):[],[r]=await Wi(n,this.context.settings);return{reason:"MaxClients",message:r?`${r.connections} of them come from ${r.host}.`:""}}};function Qh(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var Hi=1,el="in use";function Zh(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
+    function nr(t){return Qh(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),Hi)}function ey(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function ty(t,e,n){
+    let{master:r,sentinel:s,isChangingMaster:o}=t,i=NA(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
     d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
-    outdatedSince:a,restartReason:l}}}function _A({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-address"]:
-    e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var ey=require("node:dns/promises"),Pt=require("node:fs"),el=require("node:net"),Yt=require("node:path"),tl=require("node:timers/promises");var NA="hosts",CA=500;async function ty(t){let{settings:e,resolve:n=ry,everyMs:r=CA}=t,s=vh(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
-    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,tl.setTimeout)(r);await Promise.race([Promise.
+    outdatedSince:a,restartReason:l}}}function NA(t){let{replica:e,master:n,isChangingMaster:r,isUnknownToMaster:s}=t;return!e||!n||e.isSyncing||r||s?[]:e.usesFormerMaster?
+    ["follow-new-address"]:n.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var ny=require("node:dns/promises"),Pt=require("node:fs"),tl=require("node:net"),Yt=require("node:path"),nl=require("node:timers/promises");var CA="hosts",LA=500;async function ry(t){let{settings:e,resolve:n=oy,everyMs:r=LA}=t,s=vh(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,nl.setTimeout)(r);await Promise.race([Promise.
     all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
-    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return ny(e,
-    l),l}function ny(t,{servers:e,sentinels:n}){q(Hc(t),`${e.join(" ")}
+    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return sy(e,
+    l),l}function sy(t,{servers:e,sentinels:n}){q(Hc(t),`${e.join(" ")}
     ${n.join(" ")}
-    `)}async function ry(t){return(0,el.isIP)(t)!==0?t:(await(0,ey.lookup)(t)).address}function sy(t,e){let n=[...Ai(t,e)].filter(([s])=>(0,el.isIP)(s)===0).map(([s,
-    o])=>`${o} ${s}`),r=(0,Yt.join)(t.runDir,NA);(0,Pt.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,Pt.rmdirSync)(r),(0,Pt.writeFileSync)(r,`${["127.0.0.1 lo\
+    `)}async function oy(t){return(0,tl.isIP)(t)!==0?t:(await(0,ny.lookup)(t)).address}function iy(t,e){let n=[...xi(t,e)].filter(([s])=>(0,tl.isIP)(s)===0).map(([s,
+    o])=>`${o} ${s}`),r=(0,Yt.join)(t.runDir,CA);(0,Pt.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,Pt.rmdirSync)(r),(0,Pt.writeFileSync)(r,`${["127.0.0.1 lo\
     calhost","::1 localhost",...n].join(`
     `)}
-    `,{mode:420})}var LA=5e3,nl="former-addresses.json",rl="sentinel.outdated";function Bi(t){return JSON.parse(I((0,Yt.join)(t,nl))??"{}")}function oy(t){return(0,Pt.existsSync)(
-    (0,Yt.join)(t,nl))}function iy(t){return(0,Pt.existsSync)((0,Yt.join)(t,rl))}function ay(t){H((0,Yt.join)(t,rl))}async function dy(t,e){let{settings:n,resolve:r=ry,
-    everyMs:s=LA}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(Bi(n.runDir)),c;for(;;){
-    await(0,tl.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=Qh({current:a,resolved:l,former:d,now:performance.
-    now()},c);if(c=u.pending,!!u.adopt)return DA(n,a,u.adopt),u.adopt}}function DA(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
-    entries(Bi(r)),...o].filter(([c])=>!Object.values(s).includes(c));q((0,Yt.join)(r,nl),JSON.stringify(Object.fromEntries(a))),nn((0,Yt.join)(r,rl),"");let d=c=>c.
-    map(l=>s[l]);ny(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var FA=1e3,Hi=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new J(FA);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
+    `,{mode:420})}var DA=5e3,rl="former-addresses.json",sl="sentinel.outdated";function Vi(t){return JSON.parse(I((0,Yt.join)(t,rl))??"{}")}function ay(t){return(0,Pt.existsSync)(
+    (0,Yt.join)(t,rl))}function dy(t){return(0,Pt.existsSync)((0,Yt.join)(t,sl))}function cy(t){H((0,Yt.join)(t,sl))}async function ly(t,e){let{settings:n,resolve:r=oy,
+    everyMs:s=DA}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(Vi(n.runDir)),c;for(;;){
+    await(0,nl.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=ey({current:a,resolved:l,former:d,now:performance.
+    now()},c);if(c=u.pending,!!u.adopt)return FA(n,a,u.adopt),u.adopt}}function FA(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
+    entries(Vi(r)),...o].filter(([c])=>!Object.values(s).includes(c));q((0,Yt.join)(r,rl),JSON.stringify(Object.fromEntries(a))),nn((0,Yt.join)(r,sl),"");let d=c=>c.
+    map(l=>s[l]);sy(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var uy=1e3,qi=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new J(uy);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
     e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,plan:n,clock:r,log:s,transport:o}=this.
-    context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:l,memory:u}=Zh(
+    context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:l,memory:u}=ty(
     d,this.memory,r.now());this.memory=u,this.hooks.requestRestart(u.restartReason,a);for(let p of l)s(g("address-repair",{order:p,master:c})),p==="reconnect-to-mas\
     ter"?await i?.replyTo(["CLIENT","KILL","TYPE","master"]):this.hooks.reapplyRole()}async observe(){let{plan:e,memberNames:n}=this.context,{canonical:r,isFormer:s}=n,
     o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),d=o(await i())??a?.master,l=(d===void 0?void 0:
-    (await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i();return{usage:{replica:u!==void 0&&d!==e.me&&o(u)===d&&d!==void 0?{usesFormerMaster:s(
-    u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).includes(e.me)},sentinel:a,isChangingMaster:this.
-    hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r,transport:s}=this.context;if(!n.hasSentinel)return;let o=await s.
-    askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||!i)return;let{host:a}=dt(o).master;return{master:r.canonical(a),isOutdated:iy(e.runDir)||r.isFormer(
-    a),listsFormerReplica:ct(i).some(d=>r.isFormer(d.host))}}async info(e){let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persis\
-    tence"]);return typeof n=="string"?Zs(n):void 0}};var cy=1e4,jA=5e3;function ly(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=jA?sl({staleVoteSince:o},
+    (await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i(),p=u!==void 0&&d!==e.me&&o(u)===d&&d!==void 0;return{usage:{replica:p?{usesFormerMaster:s(
+    u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).includes(e.me)},sentinel:a,isUnknownToMaster:p&&
+    await this.isUnknownTo(d),isChangingMaster:this.hooks.isChangingMaster()},master:d}}async isUnknownTo(e){let{settings:n,plan:r}=this.context;return!n.isDurable||
+    n.tls?!1:(await Xn({host:e,port:n.agentPort,path:"/status",timeout:uy}).then(nr).catch(()=>{}))?.known?.plan.servers.includes(r.me)===!1}async observeSentinel(){
+    let{settings:e,plan:n,memberNames:r,transport:s}=this.context;if(!n.hasSentinel)return;let o=await s.askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||
+    !i)return;let{host:a}=dt(o).master;return{master:r.canonical(a),isOutdated:dy(e.runDir)||r.isFormer(a),listsFormerReplica:ct(i).some(d=>r.isFormer(d.host))}}async info(e){
+    let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persistence"]);return typeof n=="string"?to(n):void 0}};var py=1e4,jA=5e3;function fy(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=jA?ol({staleVoteSince:o},
     "waiting for a stale master_down vote to expire"):{memory:{},orders:[{do:"clear-votes"}],log:[g("sentinel-reconnects",{reason:"stale-votes"})],why:"clearing sta\
-    le master_down votes"}:sl({},"the local Sentinel has no stale master_down vote"):sl({},"the local Sentinel does not reply, considers the master down, or is in a\
-     failover")}function sl(t,e){return{memory:t,orders:[],why:e}}var Vi=class{constructor(e,n=ly){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new J(cy);tick(e){return this.schedule.startIfDue(
+    le master_down votes"}:ol({},"the local Sentinel has no stale master_down vote"):ol({},"the local Sentinel does not reply, considers the master down, or is in a\
+     failover")}function ol(t,e){return{memory:t,orders:[],why:e}}var Gi=class{constructor(e,n=fy){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new J(py);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(e),this.schedule.due}poll(e){let{host:n}=this;n.askEntries(r=>{n.requestRestart(r.hasStalePeer?"stale-peer":void 0,e);let{
-    memory:s,orders:o,log:i=[],why:a}=this.decide({now:n.now(),...r},this.memory);this.memory=s,this.why=a;for(let d of i)n.log(d);o.length>0&&n.clearVotes()})}};var $A=1e4,WA="0".repeat(40),qi=class{constructor(e,n){this.context=e;this.requestRestart=n}context;requestRestart;get sentinelRuns(){return this.context.observed.
+    memory:s,orders:o,log:i=[],why:a}=this.decide({now:n.now(),...r},this.memory);this.memory=s,this.why=a;for(let d of i)n.log(d);o.length>0&&n.clearVotes()})}};var $A=1e4,WA="0".repeat(40),Yi=class{constructor(e,n){this.context=e;this.requestRestart=n}context;requestRestart;get sentinelRuns(){return this.context.observed.
     sentinel.state==="running"}now(){return this.context.clock.now()}log(e){this.context.log(e)}async askEntries(e){let{transport:n}=this.context,[r,s]=await Promise.
     all([n.askSentinel("MASTER"),n.askSentinel("SENTINELS")]),o=dt(r),i=o.master.flags.join(",")==="master",a=K(s)&&s.some(c=>UA(this.context,c)),d=i&&(a||await this.
-    listsStaleReplica(o));e({seesMasterUp:i,others:xr(s).map(({flags:c})=>c),hasStalePeer:d})}async clearVotes(){let{plan:e,settings:n,transport:r}=this.context,{masterName:s,
-    redisPort:o}=n,i=r.sentinels.link(e.nearest),a=xr(await r.askSentinel("SENTINELS"));for(let{id:d,host:c,port:l}of a.filter(({flags:u})=>u.includes("master_down"))){
+    listsStaleReplica(o));e({seesMasterUp:i,others:Or(s).map(({flags:c})=>c),hasStalePeer:d})}async clearVotes(){let{plan:e,settings:n,transport:r}=this.context,{masterName:s,
+    redisPort:o}=n,i=r.sentinels.link(e.nearest),a=Or(await r.askSentinel("SENTINELS"));for(let{id:d,host:c,port:l}of a.filter(({flags:u})=>u.includes("master_down"))){
     let u=[WA,d].map(p=>[c,l,p,0,s,e.me,o,0]);await i?.runAll(u.map(p=>["PUBLISH","__sentinel__:hello",p.join(",")]))}}async listsStaleReplica(e){let{plan:n,memberNames:r,
     transport:s}=this.context;if(e.replicaCount<n.servers.length)return!1;let o=await s.askSentinel("REPLICAS"),a=await s.servers.link(r.canonical(e.master.host))?.
-    replyTo(["INFO","replication"]);if(!o||!a)return!1;let d=Id(z(String(a)));return ct(o).filter(c=>c.flags.includes("s_down")&&!Pi(this.context,c)).some(({host:c,
-    port:l})=>!d.some(u=>u.host===c&&u.port===l))}};function UA(t,e){let n=xe(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!ki(t,r)&&Number(n.get("last-h\
-    ello-message"))>$A}var yy=require("node:fs"),gy=require("node:path");function ds(t,e){let n=uy(t),r=uy(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function py(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function uy(t){return t.split("-",1).join().split(".").map(Number)}var BA={"hide-user-data-from-log":{version:"7.4.0"},"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"red\
+    replyTo(["INFO","replication"]);if(!o||!a)return!1;let d=Id(z(String(a)));return ct(o).filter(c=>c.flags.includes("s_down")&&!Ii(this.context,c)).some(({host:c,
+    port:l})=>!d.some(u=>u.host===c&&u.port===l))}};function UA(t,e){let n=xe(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!Pi(t,r)&&Number(n.get("last-h\
+    ello-message"))>$A}var vy=require("node:fs"),wy=require("node:path");function ls(t,e){let n=my(t),r=my(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function hy(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    function my(t){return t.split("-",1).join().split(".").map(Number)}var BA={"hide-user-data-from-log":{version:"7.4.0"},"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"red\
     is",version:"8.6.0"},"repl-rdb-channel":{engine:"redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replica\
-    tion-enabled":{engine:"valkey",version:"9.1.1"}},fy={redis:"8.2.2",valkey:"8.1.4"};function HA(t){return BA[t]}function VA(t,e,n){let r=HA(t);return!r||(r.engine??
-    e)===e&&ds(n,r.version)}function my(t,e,n){let r=t.split(`
+    tion-enabled":{engine:"valkey",version:"9.1.1"}},yy={redis:"8.2.2",valkey:"8.1.4"};function HA(t){return BA[t]}function VA(t,e,n){let r=HA(t);return!r||(r.engine??
+    e)===e&&ls(n,r.version)}function gy(t,e,n){let r=t.split(`
     `),s=o=>[o,o.split(" ",1).join()].every(i=>VA(i,e,n));return r.filter(s).join(`
-    `)}var qA={hexpire:"7.4.0",hexpireat:"7.4.0",hpexpire:"7.4.0",hpexpireat:"7.4.0",hsetex:"8.0.0",hgetex:"8.0.0"};function hy(t,e){return t.replace(/ -(h[a-z]+)(?= |$)/g,
-    (n,r)=>ds(e,qA[r]??e)?n:"")}var GA=5e3,Gi=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,yy.readFileSync)((0,gy.join)(e.settings.configDir,"redis.conf"),"u\
+    `)}var qA={hexpire:"7.4.0",hexpireat:"7.4.0",hpexpire:"7.4.0",hpexpireat:"7.4.0",hsetex:"8.0.0",hgetex:"8.0.0"};function Sy(t,e){return t.replace(/ -(h[a-z]+)(?= |$)/g,
+    (n,r)=>ls(e,qA[r]??e)?n:"")}var GA=5e3,Ki=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,vy.readFileSync)((0,wy.join)(e.settings.configDir,"redis.conf"),"u\
     tf8"))}context;isConfigured;settledRun;retryAt=-1/0;tick(e){let{run:n}=this.context.observed.server,r=this.context.transport.localServer;return!this.isConfigured&&
     n!==this.settledRun&&e>=this.retryAt&&r&&(this.retryAt=e+GA,this.enable(r).then(s=>{s&&(this.settledRun=n)})),1/0}async enable(e){let{engine:n}=this.context.settings,
-    r=await e.replyTo(["INFO","server"]),s=z(String(r)).get(`${n}_version`);if(s===void 0)return!1;let o=fy[n];if(!ds(s,o))return this.giveUp(`it can crash versions\
+    r=await e.replyTo(["INFO","server"]),s=z(String(r)).get(`${n}_version`);if(s===void 0)return!1;let o=yy[n];if(!ls(s,o))return this.giveUp(`it can crash versions\
      before ${o}`);let i=await e.request(["CONFIG","SET","activedefrag","yes"]);return i.kind!=="error"||i.message.startsWith("BUSY")?i.kind==="reply":this.giveUp(i.
-    message)}giveUp(e){return this.context.log(g("defragmentation-off",{reason:e})),!0}};var Xi=require("node:fs"),us=require("node:fs/promises"),ls=require("node:path");var YA=2e3,KA=200,Yi=class{constructor(e,n,r){this.context=e;this.configured=n;this.isLeftToRelay=r}context;configured;isLeftToRelay;sent;retryAt=-1/0;marks=0;apply(){
+    message)}giveUp(e){return this.context.log(g("defragmentation-off",{reason:e})),!0}};var Ji=require("node:fs"),fs=require("node:fs/promises"),ps=require("node:path");var YA=2e3,KA=200,Xi=class{constructor(e,n,r){this.context=e;this.configured=n;this.isLeftToRelay=r}context;configured;isLeftToRelay;sent;retryAt=-1/0;marks=0;apply(){
     let{observed:e,transport:n,clock:r,plan:s}=this.context,{run:o}=e.server,i=this.wanted,a=s.isDurable?void 0:this.configured,d=this.sent&&this.sent.run===o?this.
     sent.policy:a;if(d===i||!n.localServer||o===void 0||r.now()<this.retryAt)return d;let c=n.localServer.request(["CONFIG","SET","appendfsync",i],YA),l={run:o,policy:i,
     done:c.then(({kind:u})=>{u==="reply"||!l||(l.policy=void 0,this.retryAt=r.now()+KA)})};return this.sent=l,i}async withServerFsync(e){this.marks++,this.apply(),await this.
     sent?.done,(!this.context.plan.isDurable||this.sent?.policy==="always")&&await e(),this.marks--,this.apply()}get wanted(){return this.marks===0&&this.isLeftToRelay()?
-    "no":this.configured==="always"||Y(this.context.observed).some(({isDurable:e})=>e)?"always":this.configured}};var Sy=5e3,cs=2e3,XA="keep-settings",Ki=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Xi.readFileSync)((0,ls.join)(s.configDir,
-    i),"utf8");r.hasServer&&(this.expectedServer=tm(o("redis.conf"))),this.expectedServer?.get("appendonly")==="yes"&&(this.fsync=new Yi(e,`${this.expectedServer.get(
-    "appendfsync")}`,()=>n.isFsyncLeftToRelay())),r.hasSentinel&&(this.expectedSentinel=nm(o("sentinel.conf"),s.quorum))}context;host;checks=new J(Sy);changes=new Map;expectedServer;expectedSentinel;fsync;wasRemoved=!1;get status(){
-    let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,...r})=>{let s=r.isRestored?Qr*1e3:2*Sy;return e-n<s?[r]:[]})}tick(e){let n=this.
+    "no":this.configured==="always"||Y(this.context.observed).some(({isDurable:e})=>e)?"always":this.configured}};var by=5e3,us=2e3,XA="keep-settings",zi=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,Ji.readFileSync)((0,ps.join)(s.configDir,
+    i),"utf8");r.hasServer&&(this.expectedServer=tm(o("redis.conf"))),this.expectedServer?.get("appendonly")==="yes"&&(this.fsync=new Xi(e,`${this.expectedServer.get(
+    "appendfsync")}`,()=>n.isFsyncLeftToRelay())),r.hasSentinel&&(this.expectedSentinel=nm(o("sentinel.conf"),s.quorum))}context;host;checks=new J(by);changes=new Map;expectedServer;expectedSentinel;fsync;wasRemoved=!1;get status(){
+    let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,...r})=>{let s=r.isRestored?es*1e3:2*by;return e-n<s?[r]:[]})}tick(e){let n=this.
     fsync?.apply();return this.checks.startIfDue(e)&&Promise.all([this.checkServer(n),this.checkSentinel()]).catch(r=>this.host.log(W(`restoring settings: ${r.message}`))),
     this.checks.due}async checkServer(e){let n=this.context.transport.localServer;if(!this.expectedServer||!n)return;let r=[...this.expectedServer.keys()].filter(l=>l!==
-    "appendonly"||!this.host.overridesAof()),s=this.host.followerRole(),o=await n.request(["CONFIG","GET",...r,Yn],cs);if(o.kind!=="reply")return;let i=xe(o.reply);
-    s&&s===this.host.followerRole()&&await this.reapplyIfChanged("role",i,Yn,Bo(s.skipsRejected===!0));let a=new Map(this.expectedServer);e?a.set("appendfsync",e):this.
-    fsync&&a.delete("appendfsync");let d=qr(a,i);await this.restore(n,["CONFIG","SET"],d);let c=d.find(({setting:l})=>l==="replica-read-only");c&&this.changes.get(c.
-    setting)?.isRestored&&this.host.wasWritable()}async reapplyIfChanged(e,n,r,s){for(let o of qr(new Map([[r,s]]),n))await this.handle(o,async()=>(this.host.reapply(
+    "appendonly"||!this.host.overridesAof()),s=this.host.followerRole(),o=await n.request(["CONFIG","GET",...r,Yn],us);if(o.kind!=="reply")return;let i=xe(o.reply);
+    s&&s===this.host.followerRole()&&await this.reapplyIfChanged("role",i,Yn,Vo(s.skipsRejected===!0));let a=new Map(this.expectedServer);e?a.set("appendfsync",e):this.
+    fsync&&a.delete("appendfsync");let d=Yr(a,i);await this.restore(n,["CONFIG","SET"],d);let c=d.find(({setting:l})=>l==="replica-read-only");c&&this.changes.get(c.
+    setting)?.isRestored&&this.host.wasWritable()}async reapplyIfChanged(e,n,r,s){for(let o of Yr(new Map([[r,s]]),n))await this.handle(o,async()=>(this.host.reapply(
     e),!0))}async checkSentinel(){let{plan:e,settings:n,transport:r}=this.context,s=r.sentinels.link(e.nearest);if(!this.expectedSentinel||s?.connectedSince===void 0)
-    return;let o=this.host.downAfter(),[i,a]=await Promise.all([s.request(["SENTINEL","MASTER",n.masterName],cs),s.request(["SENTINEL","DEBUG"],cs)]);if(a.kind==="r\
-    eply"){let l=qr(xe(n.sentinelDebug),xe(a.reply));await this.restore(s,["SENTINEL","DEBUG"],l)}if(i.kind==="reply"){let l=xe(i.reply);o!==void 0&&o===this.host.downAfter()&&
-    await this.reapplyIfChanged("down-after",l,em,String(o));let p=qr(this.expectedSentinel,l);await this.restore(s,["SENTINEL","SET",n.masterName],p),l.get("flags")?.
-    includes("s_down")&&await this.checkSentinelLogin(s)}let d=i.kind==="error"&&i.message.includes("No such master"),c=d&&this.wasRemoved;this.wasRemoved=d,c&&await this.
-    handle({setting:"monitor",found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelLogin(e){let{settings:n,passwords:r}=this.context,s=await(0,us.readFile)(
-    (0,ls.join)(n.dataDir,"sentinel","sentinel.conf"),"utf8"),o=[r.used,r.accepted??r.used].map(i=>pe("sentinel",i));for(let i of["user","password"]){let a=i==="use\
-    r"?"auth-user":"auth-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",l=c]=o.map(f=>f[i]);if([c,l].some(f=>[f,At(f)].includes(d)))continue;
-    let u=["SENTINEL","SET",n.masterName,a,c],p={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(p,()=>e.runAll([u],cs))}}async monitorAgain(){
+    return;let o=this.host.downAfter(),[i,a]=await Promise.all([s.request(["SENTINEL","MASTER",n.masterName],us),s.request(["SENTINEL","DEBUG"],us)]);if(a.kind==="r\
+    eply"){let l=Yr(xe(n.sentinelDebug),xe(a.reply));await this.restore(s,["SENTINEL","DEBUG"],l)}if(i.kind==="reply"){let l=xe(i.reply);o!==void 0&&o===this.host.downAfter()&&
+    await this.reapplyIfChanged("down-after",l,em,String(o));let p=Yr(this.expectedSentinel,l);await this.restore(s,["SENTINEL","SET",n.masterName],p),l.get("flags")?.
 immutable: true
 ---
 apiVersion: v1
@@ -1093,44 +1091,47 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application-agent-74ca8d94
+  name: application-agent-b9e06c82
 data:
   agent.cjs.part2: |
-    let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,ls.join)(e,"sentinel","sentinel.conf"),i=this.context.observed.sentinels.get(this.context.
-    plan.nearest)?.view,a=this.context.clock.now();if(i){let{currentEpoch:d}=Uo(await(0,us.readFile)(o,"utf8"),n),c=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,`\
-    sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${d}`];await(0,us.appendFile)(o,`
+    includes("s_down")&&await this.checkSentinelLogin(s)}let d=i.kind==="error"&&i.message.includes("No such master"),c=d&&this.wasRemoved;this.wasRemoved=d,c&&await this.
+    handle({setting:"monitor",found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelLogin(e){let{settings:n,passwords:r}=this.context,s=await(0,fs.readFile)(
+    (0,ps.join)(n.dataDir,"sentinel","sentinel.conf"),"utf8"),o=[r.used,r.accepted??r.used].map(i=>pe("sentinel",i));for(let i of["user","password"]){let a=i==="use\
+    r"?"auth-user":"auth-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",l=c]=o.map(f=>f[i]);if([c,l].some(f=>[f,At(f)].includes(d)))continue;
+    let u=["SENTINEL","SET",n.masterName,a,c],p={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(p,()=>e.runAll([u],us))}}async monitorAgain(){
+    let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,ps.join)(e,"sentinel","sentinel.conf"),i=this.context.observed.sentinels.get(this.context.
+    plan.nearest)?.view,a=this.context.clock.now();if(i){let{currentEpoch:d}=Ho(await(0,fs.readFile)(o,"utf8"),n),c=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,`\
+    sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${d}`];await(0,fs.appendFile)(o,`
     ${c.join(`
     `)}
-    `)}return this.host.requestRestart("monitor-removed",a),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],cs))}async handle(e,n){
-    let{settings:r,clock:s}=this.context,o=!(0,Xi.existsSync)((0,ls.join)(r.runDir,XA))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
-    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var il=require("node:net"),al=require("node:path");var En=require("node:crypto"),Ry=require("node:fs"),Ey=require("node:net"),zi=require("node:path");var zA="Create the Secret, or add the missing key to it",JA="1.3.6.1.5.5.7.3.1",QA="1.3.6.1.5.5.7.3.2";function tr(t,e){let n={};for(let[i,a]of Object.entries(ne))
-    try{n[i]=(0,Ry.readFileSync)((0,zi.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,zi.join)(t,a)} cannot be read (${c}). Make it read\
-    able for the pod's group`}:{missing:!0,fault:`${(0,zi.join)(t,a)} is missing. ${zA}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:ZA({cert:r,key:s,ca:o},
-    e)}}catch(i){return{fault:i.message}}}function ZA(t,{host:e,asClient:n,now:r}){let s=vy(t.cert,ne.cert),o=vy(t.ca,ne.ca),[i]=s;if(!i.checkPrivateKey(ex(t.key)))
+    `)}return this.host.requestRestart("monitor-removed",a),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],us))}async handle(e,n){
+    let{settings:r,clock:s}=this.context,o=!(0,Ji.existsSync)((0,ps.join)(r.runDir,XA))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
+    host.log(g(o?"setting-restored":"setting-not-restored",e))}};var il=require("node:net"),al=require("node:path");var En=require("node:crypto"),xy=require("node:fs"),My=require("node:net"),Qi=require("node:path");var zA="Create the Secret, or add the missing key to it",JA="1.3.6.1.5.5.7.3.1",QA="1.3.6.1.5.5.7.3.2";function rr(t,e){let n={};for(let[i,a]of Object.entries(ne))
+    try{n[i]=(0,xy.readFileSync)((0,Qi.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,Qi.join)(t,a)} cannot be read (${c}). Make it read\
+    able for the pod's group`}:{missing:!0,fault:`${(0,Qi.join)(t,a)} is missing. ${zA}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:ZA({cert:r,key:s,ca:o},
+    e)}}catch(i){return{fault:i.message}}}function ZA(t,{host:e,asClient:n,now:r}){let s=Ry(t.cert,ne.cert),o=Ry(t.ca,ne.ca),[i]=s;if(!i.checkPrivateKey(ex(t.key)))
     throw new Error(`${ne.key} does not match the certificate in ${ne.cert}. Use the key that the certificate was issued for`);let a=tx(s,o);for(let c of a)nx(c,r);
     rx(i,e),sx(i,n);let d=(0,En.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
-    parse(c)))}}function vy(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
+    parse(c)))}}function Ry(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
     o PEM certificate (-----BEGIN CERTIFICATE-----)`);return n.map((r,s)=>{try{return new En.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is\
      damaged`)}})}function ex(t){if(t.includes("ENCRYPTED"))throw new Error(`${ne.key} has a passphrase. Store the key unencrypted`);try{return(0,En.createPrivateKey)(
-    t)}catch{throw new Error(`${ne.key} contains no PEM private key`)}}function tx(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>wy(d,o));
-    if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&wy(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
-    `no CA in ${ne.ca} has signed the certificate in ${ne.cert}, whose issuer is ${My(r)}. Add the root CA to ${ne.ca}, and append any intermediate CAs to the certi\
-    ficate`)}function wy(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function nx({validFrom:t,validTo:e,subject:n},r){let s=`the certifi\
-    cate ${My(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${by(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${by(t)}. W\
-    ait, or correct the node's clock`)}function Ay({cert:t},e){return xy(new En.X509Certificate(t),e)}function xy(t,e){return((0,Ey.isIP)(e)===0?t.checkHost(e):t.checkIP(
-    e))!==void 0}function rx(t,e){if(xy(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
+    t)}catch{throw new Error(`${ne.key} contains no PEM private key`)}}function tx(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>Ey(d,o));
+    if(i)return i.fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&Ey(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(
+    `no CA in ${ne.ca} has signed the certificate in ${ne.cert}, whose issuer is ${Py(r)}. Add the root CA to ${ne.ca}, and append any intermediate CAs to the certi\
+    ficate`)}function Ey(t,e){try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function nx({validFrom:t,validTo:e,subject:n},r){let s=`the certifi\
+    cate ${Py(n)}`;if(r>Date.parse(e))throw new Error(`${s} expired on ${Ay(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${Ay(t)}. W\
+    ait, or correct the node's clock`)}function Oy({cert:t},e){return ky(new En.X509Certificate(t),e)}function ky(t,e){return((0,My.isIP)(e)===0?t.checkHost(e):t.checkIP(
+    e))!==void 0}function rx(t,e){if(ky(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
     not include this pod's host name ${e}. Its names are ${r}`)}function sx({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(JA))throw new Error("the \
     certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(QA))throw new Error("the certificate is not valid for a cli\
     ent. Issue it with extendedKeyUsage clientAuth as well, or remove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}
-    function by(t){return new Date(t).toISOString().replace(".000Z","Z")}function My(t){return`'${(t??"").split(`
-    `).join(", ")}'`}function Oy(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var Ji=1,ol="in use";function ky(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
-    function Qi(t){return Oy(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),Ji)}var Py=5e3;function Iy(){return{polledAt:Number.NEGATIVE_INFINITY}}function Ty(t,e){let{current:n,polledAt:r,server:s,sentinel:o,announcesAddresses:i}=t;if(e.settled===
-    n&&!i)return{memory:e,orders:[],why:ol};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let a=!t.hasServer||
+    function Ay(t){return new Date(t).toISOString().replace(".000Z","Z")}function Py(t){return`'${(t??"").split(`
+    `).join(", ")}'`}var Iy=5e3;function Ty(){return{polledAt:Number.NEGATIVE_INFINITY}}function _y(t,e){let{current:n,polledAt:r,server:s,sentinel:o,announcesAddresses:i}=t;if(e.settled===
+    n&&!i)return{memory:e,orders:[],why:el};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certificate"};let a=!t.hasServer||
     s===n,d=[{do:"poll"}];if(!a&&s!==void 0&&d.unshift({do:"load"}),t.sentinelRuns&&(o!==n||i)){if(o===void 0)return{memory:{polledAt:r},orders:d,why:"it is not kno\
     wn yet which certificate the local Sentinel uses"};let c=t.isSentinelUntrusted?"untrusted-certificate":"new-certificate";return{memory:{polledAt:r,restartReason:o===
     n?"announces-ip-addresses":c},orders:d,why:"the local Sentinel restarts when it is its turn, and all other Sentinels are healthy"}}return a?{memory:{settled:n,polledAt:r},
-    orders:[],log:[g("certificate-in-use",{id:n})],why:ol}:{memory:{polledAt:r},orders:d,why:"the server is loading the certificate"}}var Zi=class{constructor(e,n=Ty){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=Iy();schedule=new J(Py);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;inUse={};tick(e){
+    orders:[],log:[g("certificate-in-use",{id:n})],why:el}:{memory:{polledAt:r},orders:d,why:"the server is loading the certificate"}}var Zi=class{constructor(e,n=_y){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=Ty();schedule=new J(Iy);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;inUse={};tick(e){
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,inUse:s}=this,{hasServer:o,hasSentinel:i}=n.plan,
     a=i&&n.sentinelRuns,d=a&&n.announcesAddresses,c={...s,current:e,polledAt:r,hasServer:o,sentinelRuns:a,announcesAddresses:d},{memory:l,orders:u,log:p=[],why:f}=this.
     decide(c,this.memory);this.memory=l,this.why=f,n.requestRestart(l.restartReason,l.polledAt);for(let m of p)n.log(m);for(let m of u)m.do==="load"?n.loadCertificate():
@@ -1141,7 +1142,7 @@ data:
     {master:s}=r.sentinels.reportedBy(e.nearest);return(s===void 0?this.replicas:[s,...this.replicas]).some(i=>(0,il.isIP)(i)!==0&&(0,il.isIP)(n.canonical(i))===0)}now(){
     return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.context.settings.tls?.transition&&this.readReplicas(),
     this.tlsStore.current.id}async readReplicas(){this.replicas=ct(await this.context.transport.askSentinel("REPLICAS")).map(({host:e})=>e)}readFiles(){let e=this.readStamp();
-    if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;let{value:o,fault:i}=tr(s.dir,Zn(n,s));if(!o){
+    if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;let{value:o,fault:i}=rr(s.dir,er(n,s));if(!o){
     i!==this.ignored&&r(g("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;return}if(this.ignored=void 0,o.id!==this.tlsStore.
     current.id)try{this.tlsStore.activate(o),r(g("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){this.stamp="",r(W(`certifica\
     te: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>ox||e-this.warnedAt<ea)return;this.warnedAt=e;let s=Number((r/ea).toFixed(
@@ -1150,44 +1151,44 @@ data:
     rtificate: ${o.message}`))}askCertificates(e){let n=I((0,al.join)(this.context.settings.dataDir,"sentinel","sentinel.conf"))??"",r=Vc(/^tls-cert-file .*$/m.exec(
     n)?.[0]??"");Promise.all([this.askServer(),this.isOwnAccepted()]).then(([s,o])=>e({server:s,sentinel:r,isSentinelUntrusted:!o}))}async askServer(){let{plan:e,transport:n}=this.
     context,r=e.hasServer?n.servers.link(e.me):void 0;return Vc(String(await r?.replyTo(["CONFIG","GET","tls-cert-file"])))}async isOwnAccepted(){let{plan:e,settings:n,
-    endpointOf:r}=this.context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await Xe(s,["PING"],Ar,ze)).kind!=="untrusted"}readStamp(){let e=this.
-    context.settings.tls?.dir??"";return Object.values(ne).map(n=>yr((0,al.join)(e,n))).join(" ")}};var ix=1e3,_y=1e4,ax=2e3,dx=6e5,Ny=500;function Cy(t,e){let{now:n,plan:r}=t,s=E(t);if(s?.role!=="master"||r.minReplicas===0)return h(cx,"this server is not a ma\
+    endpointOf:r}=this.context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await Xe(s,["PING"],Mr,ze)).kind!=="untrusted"}readStamp(){let e=this.
+    context.settings.tls?.dir??"";return Object.values(ne).map(n=>Sr((0,al.join)(e,n))).join(" ")}};var ix=1e3,Ny=1e4,ax=2e3,dx=6e5,Cy=500;function Ly(t,e){let{now:n,plan:r}=t,s=E(t);if(s?.role!=="master"||r.minReplicas===0)return h(cx,"this server is not a ma\
     ster, or minReplicasToWrite is 0");let o=r.downAfter+ix;if(s.replicas.filter(({online:f,lagMs:m})=>f&&m<o).length>=r.minReplicas)return h(dl(e,!0),"enough repli\
-    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:Ny};if(r.sentinels.filter(f=>!Z(t.sentinels.get(f),n)).
+    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:Cy};if(r.sentinels.filter(f=>!Z(t.sentinels.get(f),n)).
     length>=T(r.sentinels.length))return h(dl(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
-    c>=dx;if(!u&&n-c>=_y)return h(dl(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-l>=ax;return{memory:{hadReplicas:!0,sentAt:u?
+    c>=dx;if(!u&&n-c>=Ny)return h(dl(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-l>=ax;return{memory:{hadReplicas:!0,sentAt:u?
     n:c,droppedAt:p?n:l,isSentinelStopped:!0},orders:p?[{do:"drop-clients"}]:[],needs:a,why:"isolated: redirecting clients to the other side of the partition",log:u?
-    [g("clients-redirected",{seconds:_y/1e3,reason:"master-isolated"})]:void 0,again:Ny}}var cx={};function dl(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
-    hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var lx=2e3,Ly=150;function na({realNow:t,wallClockOffset:e=0}){return Tn(t+e)}function Dy(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=T(r.sentinels.
-    length),c=D(t,i),l=b=>({...h(b,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.isDurable&&Ls(t,i))return h({...e,outcome:"failed"},"a Sentinel\
+    [g("clients-redirected",{seconds:Ny/1e3,reason:"master-isolated"})]:void 0,again:Cy}}var cx={};function dl(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
+    hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var lx=2e3,Dy=150;function na({realNow:t,wallClockOffset:e=0}){return Tn(t+e)}function Fy(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=T(r.sentinels.
+    length),c=D(t,i),l=b=>({...h(b,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.isDurable&&Fs(t,i))return h({...e,outcome:"failed"},"a Sentinel\
      is performing the failover");if(s-i>=lx)return h({...e,outcome:"failed"},kn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=na(t))return h({...e,outcome:"failed"},
-    "a Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let b=u.every(O=>O.askedAt>=i||Z(O,s,Ly));if(c.
+    "a Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let b=u.every(O=>O.askedAt>=i||Z(O,s,Dy));if(c.
     answered<d||!(r.isDurable||b))return l(e);let R={epoch:Math.max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(R),orders:[{do:"ask-votes",epoch:R.epoch,number:R.
     number}]}}let p=b=>b.vote?.order===a&&(r.isDurable||_(b,i)),f=u.filter(p).flatMap(({vote:b})=>b??[]),m=f.filter(({leader:b,epoch:R})=>b===o&&R===e.epoch).length;
-    if(m>=d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=u.filter(b=>!p(b)&&b.contact==="answered"&&!Z(b,s,Ly));if(f.length<d||m+y.length>=d)return l(
+    if(m>=d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=u.filter(b=>!p(b)&&b.contact==="answered"&&!Z(b,s,Dy));if(f.length<d||m+y.length>=d)return l(
     e);let S=Math.max(e.epoch,...f.map(b=>b.epoch))+1,w=f.filter(b=>b.epoch>=e.epoch&&b.leader!==o),A=w.some(({leader:b})=>w.filter(R=>R.leader===b).length>=d&&b!==
-    "*"&&!(r.isDurable&&r.sentinelIds.includes(b)));return h({epoch:S,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var ux=16e3,px=1e3,ra={own:250,servers:250},nr=h(void 0,"the master makes progress, or this pod cannot judge that");function Fy(t,e,n){let{plan:r}=t,s=E(t);if(!n||
-    (s?s.role!=="replica"||s.loading:n.server!=="stopped"))return nr;let{epoch:o,master:i,isWritable:a}=mx(t,n);if(!a||i===void 0||i===r.ordinal||n.ballot.epoch>o)return nr;
-    let d=e?.epoch===o?e:void 0,c=!s||!en(s);return!(c&&!hx(t,s,i))&&!yx(t,n,i,d)?!c&&L(t,i)?nr:{...nr,needs:{servers:c?500:1e3}}:gx(t,n,i)?nr:fx(t,d,o,i)}function fx(t,e,n,r){
-    let{now:s}=t,o=E(t),i=C(t,r),a=jy(t),d=e&&{...e,waitedMs:e.waitedMs+Sx(t,e.countedAt)};if(d&&vx(t,d,a))return{...nr,needs:ra};let c=d??{epoch:n,since:s,waitedMs:0,
+    "*"&&!(r.isDurable&&r.sentinelIds.includes(b)));return h({epoch:S,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var ux=16e3,px=1e3,ra={own:250,servers:250},sr=h(void 0,"the master makes progress, or this pod cannot judge that");function jy(t,e,n){let{plan:r}=t,s=E(t);if(!n||
+    (s?s.role!=="replica"||s.loading:n.server!=="stopped"))return sr;let{epoch:o,master:i,isWritable:a}=mx(t,n);if(!a||i===void 0||i===r.ordinal||n.ballot.epoch>o)return sr;
+    let d=e?.epoch===o?e:void 0,c=!s||!en(s);return!(c&&!hx(t,s,i))&&!yx(t,n,i,d)?!c&&L(t,i)?sr:{...sr,needs:{servers:c?500:1e3}}:gx(t,n,i)?sr:fx(t,d,o,i)}function fx(t,e,n,r){
+    let{now:s}=t,o=E(t),i=C(t,r),a=$y(t),d=e&&{...e,waitedMs:e.waitedMs+Sx(t,e.countedAt)};if(d&&vx(t,d,a))return{...sr,needs:ra};let c=d??{epoch:n,since:s,waitedMs:0,
     countedAt:s,fromOffset:a},l=Math.max(c.since,s-px),u=o?.linkUp?P(t.servers.get(i??""),l):void 0,p={...c,countedAt:s,masterOffset:c.masterOffset??u?.offset};return p.
-    suspectsMaster||p.waitedMs<$y(t,p,a)?h(p,"the replica waits for the master's writes",ra):{...h({...p,suspectsMaster:!0},"the master makes no progress",ra),log:[
+    suspectsMaster||p.waitedMs<Wy(t,p,a)?h(p,"the replica waits for the master's writes",ra):{...h({...p,suspectsMaster:!0},"the master makes no progress",ra),log:[
     g("master-suspected",{master:i,epoch:n,receivedBytes:Math.max(0,a-p.fromOffset)})]}}function mx(t,e){return e.server!=="stopped"||e.term.epoch===e.ballot.epoch?
     e.term:(N(t).find(({term:n})=>n.epoch===e.ballot.epoch)??e).term}function hx(t,e,n){let r=t.servers.get(C(t,n)??"");if(!r)return!0;let s=t.now-j;if(Z(r,t.now)||
     r.askedAt<s||r.contact==="refused")return!1;let o=P(r,s);if(!o)return!0;let i=o.replicas.some(({address:a})=>a===t.plan.me);return e&&!e.linkUp&&!i&&!L(t,n)?!1:
     o.role==="master"&&!(e?.linkUp&&o.offset>(e.receivedOffset??e.offset))}function yx(t,e,n,r){let{plan:s,now:o}=t;if(!s.isDurable||!E(t)?.linkUp)return!1;let i=L(
-    t,n),a=t.servers.get(C(t,n)??"");return r&&a&&!rt(a)&&jy(t)<(r.masterOffset??1/0)?!0:i?!!(e.replication?.delaysReplies||e.replication?.lagging.includes(e.ordinal)):
-    Z(a,o)}function jy(t){let e=E(t);return e?.receivedOffset??e?.offset??0}function gx(t,e,n){let r=[e,...N(t)].map(({ordinal:i})=>i);if(!Re(r,t.plan.servers.length))
-    return!0;let{server:s,isStopping:o}=L(t,n)??{};return o&&s==="running"&&!t.plan.isDurable?!0:s==="busy"||s==="unresponsive"&&ci(t,e)}function Sx(t,e){let{now:n,
+    t,n),a=t.servers.get(C(t,n)??"");return r&&a&&!rt(a)&&$y(t)<(r.masterOffset??1/0)?!0:i?!!(e.replication?.delaysReplies||e.replication?.lagging.includes(e.ordinal)):
+    Z(a,o)}function $y(t){let e=E(t);return e?.receivedOffset??e?.offset??0}function gx(t,e,n){let r=[e,...N(t)].map(({ordinal:i})=>i);if(!Re(r,t.plan.servers.length))
+    return!0;let{server:s,isStopping:o}=L(t,n)??{};return o&&s==="running"&&!t.plan.isDurable?!0:s==="busy"||s==="unresponsive"&&li(t,e)}function Sx(t,e){let{now:n,
     server:r,busySince:s}=t,o=$(t);if(r.state!=="running"||!o)return n-e;if(s!==void 0)return 0;let i=(d,c)=>Math.max(0,c-Math.max(d+ra.own,e)),a=i(o.askedAt,o.answeredAt??
     e)+i(o.pendingSince??n,n);return Math.max(0,n-e-a)}function vx(t,e,n){let{waitedMs:r,fromOffset:s,masterOffset:o=1/0}=e;if(n>=o&&r<=t.plan.maxLag)return!0;let i=Math.
-    max(r,$y(t,e,n));return n-s>=ux*i/1e3}function $y({plan:t},{fromOffset:e},n){return t.isDurable||n<=e?t.downAfter:2*t.downAfter}function Wy(t,e){if(e.suspectedEpoch!==
+    max(r,Wy(t,e,n));return n-s>=ux*i/1e3}function Wy({plan:t},{fromOffset:e},n){return t.isDurable||n<=e?t.downAfter:2*t.downAfter}function Uy(t,e){if(e.suspectedEpoch!==
     e.ballot.epoch||e.server!=="running")return!1;let n=[e,...N(t)].filter(o=>o.suspectedEpoch===e.suspectedEpoch),{servers:r,quorum:s}=t.plan;return n.length>=Math.
-    max(T(r.length),Math.min(s,r.length-1))}var wx=5e3,bx=3e3,Rx=2e3,Ex=1e3;function Uy(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:L(t,n.master,1.2*wt);if(a&&xx(a,n,i))return h({reason:"server-\
+    max(T(r.length),Math.min(s,r.length-1))}var wx=5e3,bx=3e3,Rx=2e3,Ex=1e3;function By(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:L(t,n.master,1.2*wt);if(a&&xx(a,n,i))return h({reason:"server-\
     exited",isOwn:i},"the master's process has exited");if(a?.server==="stopped"&&!a.isPreparing)return h({reason:"server-exited",isOwn:i,afterMs:o.downAfter},"the \
     master's process is not running");if(n.isWritable!==x(t)){let u=n.isWritable&&!(i&&kx(t))?Ex:0,p={own:20,servers:20,reconnect:10};return h({reason:"phase-change\
     d",preferred:n.master,isOwn:i,afterMs:u},"the phase has changed",p)}if(i)return n.isWritable?Mx(t,n):sa;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
-    return d?sa:h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(Wy(
+    return d?sa:h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(Uy(
     t,r))return h(c,"a majority of the servers receives nothing from the master");let l=d?o.downAfter+bx:void 0;return Ax(t,n,{...c,afterMs:l},s)}function Ax(t,e,n,r){
     let{plan:s,now:o}=t,i=E(t),a=i!==void 0&&en(i)&&!r;if(!(!a&&n.reason==="master-down"||_(t.sentinels.get(s.nearest),o-j)?.subjectivelyDown))return sa;let c={sentinels:100,
     servers:500};if(a&&rt(t.servers.get(C(t,e.master)??""))||!oa(t,e.epoch)){let{answered:u}=D(t,o-j),f=u<T(s.sentinels.length)?kn(t,u):"Waiting for the Sentinels t\
@@ -1196,49 +1197,49 @@ data:
     var sa=h(void 0,"the master is up");function oa({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=_(o,n-j);i?.subjectivelyDown&&i.epoch>=r&&s++}
     return s>=e.quorum}function ia(t,e,n){let{master:r,epoch:s}=D(t,n);return r!==e||oa(t,s)?!1:[...t.sentinels.values()].flatMap(i=>_(i,n)??[]).some(i=>i.master===
     r&&i.met&&!i.subjectivelyDown)}function Mx(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=_(s,r-j);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
-    let i=Or(t,o.master)===void 0?0:wx,d={reason:Ox(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(d,`a Sen\
+    let i=Pr(t,o.master)===void 0?0:wx,d={reason:Ox(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(d,`a Sen\
     tinel reports ${o.master} as master`,{sentinels:200})}return sa}function Ox(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.isDurable)return!1;if(Y(t).some(d=>d.term.
-    epoch>e.epoch&&d.term.master!==n.ordinal))return!0;let o=r-j,i=P(t.servers.get(n.me),o)?.replicas??[],a=({master:d,epoch:c})=>c>e.epoch&&(Or(t,d)??n.ordinal)!==
+    epoch>e.epoch&&d.term.master!==n.ordinal))return!0;let o=r-j,i=P(t.servers.get(n.me),o)?.replicas??[],a=({master:d,epoch:c})=>c>e.epoch&&(Pr(t,d)??n.ordinal)!==
     n.ordinal&&!i.some(({address:l,online:u,lagMs:p})=>l===d&&u&&p<=Rx);return[...s.values()].flatMap(d=>_(d,o)??[]).some(a)}function kx(t){let e=E(t);return e?.role!==
-    "replica"?!1:Ge(t).every(n=>{let r=P(t.servers.get(n),t.now-j);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var Px=1e4,Ix=750,Tx={own:250,servers:250},_x=128,aa={samples:[],replicas:[]};function By(t,e){let{plan:n,agents:r,now:s}=t,o=E(t);if(!o||o.role!=="master"&&o.replicas.
+    "replica"?!1:Ge(t).every(n=>{let r=P(t.servers.get(n),t.now-j);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var Px=1e4,Ix=750,Tx={own:250,servers:250},_x=128,aa={samples:[],replicas:[]};function Hy(t,e){let{plan:n,agents:r,now:s}=t,o=E(t);if(!o||o.role!=="master"&&o.replicas.
     length===0)return h(aa,"not master");let{replicationId:i,offset:a}=o,d=e.replicationId===i?e:aa,c=$(t)?.answeredAt??s,l={offset:a,at:c},u=d.samples.at(-1)?.offset===
     a?d.samples:[...d.samples,l],p=[];for(let y of new Set([...n.servers.keys(),...r.keys()])){let S=d.replicas.find(w=>w.ordinal===y);y!==n.ordinal&&p.push(Nx(t,o,
     y,u,S))}p.sort((y,S)=>S.offset-y.offset);let f={replicationId:i,replicas:p,samples:Cx(u,p.at(-1)?.offset??a)};return p.some(({isAcknowledging:y,lagMs:S})=>y&&S>=
     Ix)?h(f,"a replica may be falling behind",Tx):h(f,"no replica is falling behind")}function Nx(t,e,n,r,s){let o=C(t,n),i=De(t),a=da(t.plan),d=e.replicas.filter(S=>S.
-    online&&S.address===o),c=s?.offset??0,l=-1/0;for(let S of d)c=Math.max(c,S.offset),S.offset>0&&(l=Math.max(l,i-S.lagMs-hr));let u=t.servers.get(o);u?.info?.linkUp&&
+    online&&S.address===o),c=s?.offset??0,l=-1/0;for(let S of d)c=Math.max(c,S.offset),S.offset>0&&(l=Math.max(l,i-S.lagMs-gr));let u=t.servers.get(o);u?.info?.linkUp&&
     u.info.replicationId===e.replicationId&&(c=Math.max(c,u.info.offset),l=Math.max(l,u.infoAt)),c=Math.min(c,e.offset);let p=r.findIndex(S=>S.offset>c),f=r[p]?.at??
     1/0,m=Math.max(0,i-f),y=p<0?i:r[p-1]?.at??-1/0;return{ordinal:n,address:o,offset:c,lagMs:m,caughtUpAt:Math.max(y,s?.caughtUpAt??-1/0),isOnline:d.length>0,isAcknowledging:d.
     some(S=>S.lagMs<=a),isSlow:l>f,isLagging:d.length>0&&m>(s?.isLagging?.75*a:a)}}function Cx(t,e){let n=t.filter(({offset:i})=>i>e);if(n.length<=_x)return n;let r=i=>n.
-    at(-1).at-n[i].at+1,s=i=>r(i-1)/r(i+1),o=1;for(let i=2;i<n.length-1;i++)s(i)<s(o)&&(o=i);return n.toSpliced(o,1)}function da({maxLag:t}){return t||Px}function Hy({
-    replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var Lx=1500;function Vy(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=Fx(t,e,s,r);return Dx(t,e)?{epoch:s,
+    at(-1).at-n[i].at+1,s=i=>r(i-1)/r(i+1),o=1;for(let i=2;i<n.length-1;i++)s(i)<s(o)&&(o=i);return n.toSpliced(o,1)}function da({maxLag:t}){return t||Px}function Vy({
+    replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var Lx=1500;function qy(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=Fx(t,e,s,r);return Dx(t,e)?{epoch:s,
     lagging:[],unpromotable:[],...a,delaysReplies:!0}:a}let o=L(t,n.term.master),i=o?.isLeading?o.replication:o?.replication??n.replication;return i?.epoch===s?i:void 0}
-    function Dx({plan:t},e){let n=t.isDurable?Hy(e,t):void 0;return n?.isSlow===!0&&n.lagMs>=t.maxLag/2}function Fx(t,{replicas:e},n,r){let{minReplicas:s,maxLag:o,persistent:i,
+    function Dx({plan:t},e){let n=t.isDurable?Vy(e,t):void 0;return n?.isSlow===!0&&n.lagMs>=t.maxLag/2}function Fx(t,{replicas:e},n,r){let{minReplicas:s,maxLag:o,persistent:i,
     isDurable:a}=t.plan,d=E(t),c=s>0?e.filter(({isLagging:p})=>p):[];if(r&&d&&i&&!a){let p=ca(e.filter(({lagMs:m})=>m>=Lx)),f={id:d.replicationId,offset:d.offset};return{
     epoch:n,lagging:ca(c),unpromotable:p,stoppedAt:f}}let l=e.find(({isOnline:p})=>p);if(!l||c.length===0)return;let u=c.filter(({isSlow:p,lagMs:f})=>p&&(!l.isLagging||
-    f-l.lagMs>o/2));return{epoch:n,lagging:ca(c),unpromotable:ca(u)}}function ca(t){return t.map(({ordinal:e})=>e).sort()}function qy(t,e){let n=Math.max(...e.map(({
+    f-l.lagMs>o/2));return{epoch:n,lagging:ca(c),unpromotable:ca(u)}}function ca(t){return t.map(({ordinal:e})=>e).sort()}function Gy(t,e){let n=Math.max(...e.map(({
     term:d})=>d.epoch)),r=e.filter(({replication:d})=>d?.epoch===n&&d.stoppedAt),s=r.flatMap(({replication:d})=>d?.stoppedAt??[]),o=e.find(({ordinal:d,position:c})=>c&&
     d===r[0]?.term.master),{wasMaster:i,repair:a}=o?.position??{};return o&&(!i||a==="shortened"||o.server==="incompatible")?t:t.filter(({ordinal:d,position:c})=>d===
-    o?.ordinal||s.every(({id:l,offset:u})=>c?.stream?.id===l&&c.stream.offset>=u))}function Gy(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,l=[i,...[...s.values()].map(({report:k})=>k)],u=l.filter(({term:k})=>k.master!==
-    void 0),p=u.filter(k=>gt(k,a.term.lineage)),f=u.filter(({position:k})=>k?.epoch!==0||k.isUnreadable),m=f.filter(k=>!p.includes(k)).map(({ordinal:k})=>k);if(ps(t)&&
+    o?.ordinal||s.every(({id:l,offset:u})=>c?.stream?.id===l&&c.stream.offset>=u))}function Yy(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,l=[i,...[...s.values()].map(({report:k})=>k)],u=l.filter(({term:k})=>k.master!==
+    void 0),p=u.filter(k=>gt(k,a.term.lineage)),f=u.filter(({position:k})=>k?.epoch!==0||k.isUnreadable),m=f.filter(k=>!p.includes(k)).map(({ordinal:k})=>k);if(ms(t)&&
     m.length>0&&m.length>=f.length/2)return`the volumes of ${ae([a.ordinal,...m].sort())} are from different topologies. ${Ut}`;if(d.length===0||o-c>=r.whenAbandonedAfter)
     return;let y=k=>cl(t,k),S=a.position.epoch>0,w=p.reduce((k,{term:nt})=>nt.epoch>k.epoch?nt:k,a.term);if(S&&d.includes(w.master??-1)&&!(r.isDurable&&w.isWritable))
     return y(`the last master, server ${w.master}, is not back`);if(n)return;let A=`${ae(d)} may have newer data`,b=Math.min(T(r.servers.length),r.hasSentinel?1/0:l.
-    length),R=p.length<l.length,O=p.filter(({ordinal:k})=>!(R&&d.includes(k)));return ps(t)&&l.some(({term:k})=>k.lineage!==void 0)&&O.length<b?y(R?`a volume is new\
-    , and ${A}`:A):S&&x(t)&&a.term.isWritable&&!ll(t,a)?y(A):void 0}function ps({plan:t,incarnation:e}){return t.whenEmpty!=="start"&&!V(e?.record)}function cl({plan:t},e){
+    length),R=p.length<l.length,O=p.filter(({ordinal:k})=>!(R&&d.includes(k)));return ms(t)&&l.some(({term:k})=>k.lineage!==void 0)&&O.length<b?y(R?`a volume is new\
+    , and ${A}`:A):S&&x(t)&&a.term.isWritable&&!ll(t,a)?y(A):void 0}function ms({plan:t,incarnation:e}){return t.whenEmpty!=="start"&&!V(e?.record)}function cl({plan:t},e){
     return`${e}. Another server can be promoted after ${t.whenAbandonedAfter/1e3} s`}function ll(t,{address:e,position:n}){let{master:r}=D(t,t.now-j);return r===e&&
-    n.wasMaster===!0&&n.repair!=="shortened"}function rr(t,e,n){return n===e.ordinal?e:L(t,n)}function fs(t,e,n){return rr(t,e,n)?.server}function Be({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&
+    n.wasMaster===!0&&n.repair!=="shortened"}function or(t,e,n){return n===e.ordinal?e:L(t,n)}function hs(t,e,n){return or(t,e,n)?.server}function Be({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&
     t.epoch<e.epoch)}function la(t,{position:e},n){let r=({ordinal:c,term:l,position:{file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.
     master===c?{...u,bytes:0}:u;return!(e.file&&rn(e.file,f)>=0)},s=({position:c})=>e.wasMaster&&e.repair!=="shortened"&&e.epoch>=c.maxEpoch,o=c=>e.epoch===0||!s(c)&&
     r(c),i=t.filter(c=>c.position.isUnreadable&&o(c));if(i.length===0)return;let a=ae(i.map(({ordinal:c})=>c).sort()),d=n.length>0?` Waiting for ${ae(n)}.`:"";return{
     waitsFor:`the data files of ${a} cannot be read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function Tt(t){return t.length===
-    0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${ae(t)}, which may have the newest data`}}function ms({ordinal:t,position:e}){
-    return{master:t,position:e}}var jx=3e3;function Yy(t,e){let{best:n,promises:r,own:s,expected:o,lastTerm:i,since:a}=e,d={choice:ms(n),isCertain:_n(n,r)},c=$x(t,e);if(c.length>0)return{waitsFor:cl(
-    t,`${ae(c)} may have newer data`)};if(d.isCertain&&Be(n))return d;let l=p=>!Be(n)&&fs(t,s,p)==="loading",u=o.filter(p=>l(p)||Wx(t,p,n,i.master,a));return u.length>
-    0?Tt(u):Ux(t,e)??d}function $x(t,e){let{own:n,best:r,ranked:s,promises:o,missing:i,expected:a,since:d}=e;if(t.now-d>=t.plan.whenAbandonedAfter||!ps(t)||r.position.
+    0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${ae(t)}, which may have the newest data`}}function ys({ordinal:t,position:e}){
+    return{master:t,position:e}}var jx=3e3;function Ky(t,e){let{best:n,promises:r,own:s,expected:o,lastTerm:i,since:a}=e,d={choice:ys(n),isCertain:_n(n,r)},c=$x(t,e);if(c.length>0)return{waitsFor:cl(
+    t,`${ae(c)} may have newer data`)};if(d.isCertain&&Be(n))return d;let l=p=>!Be(n)&&hs(t,s,p)==="loading",u=o.filter(p=>l(p)||Wx(t,p,n,i.master,a));return u.length>
+    0?Tt(u):Ux(t,e)??d}function $x(t,e){let{own:n,best:r,ranked:s,promises:o,missing:i,expected:a,since:d}=e;if(t.now-d>=t.plan.whenAbandonedAfter||!ms(t)||r.position.
     epoch===0)return[];let l=({term:y})=>y.master!==void 0;if(Be(r)&&_n(r,o.filter(l)))return[];let u=({term:y,position:S})=>y.isWritable&&S.isSnapshot&&S.epoch>r.position.
     epoch;if(s.some(u))return i;let p=({term:y,position:S})=>(y.isWritable||S.epoch===0?S:y).epoch,f=Math.max(...s.map(p)),m=[n,...Y(t)].filter(y=>l(y)&&y.term.epoch>
-    f);return m.some(({term:y})=>y.epoch>r.term.epoch)?i:a.filter(y=>m.some(S=>S===rr(t,n,y)))}function Wx(t,e,n,r,s){let{now:o}=t,i=C(t,e),a=t.servers.get(i??""),d=P(
-    a,Math.max(s,o-j)),c=Be(n),{isSnapshot:l,estimate:u=0}=n.position,p=d!==void 0&&Eo(d)&&d.offset>u;return l&&p&&ps(t)?!0:d?d.role==="master"||d.priority>0&&(!c||
+    f);return m.some(({term:y})=>y.epoch>r.term.epoch)?i:a.filter(y=>m.some(S=>S===or(t,n,y)))}function Wx(t,e,n,r,s){let{now:o}=t,i=C(t,e),a=t.servers.get(i??""),d=P(
+    a,Math.max(s,o-j)),c=Be(n),{isSnapshot:l,estimate:u=0}=n.position,p=d!==void 0&&xo(d)&&d.offset>u;return l&&p&&ms(t)?!0:d?d.role==="master"||d.priority>0&&(!c||
     x(t)&&d.offset>(n.position.stream?.offset??0)):!a||c&&e===r?!1:a.askedAt>=s&&!Z(a,o)?rt(a)&&!c:o-s<jx||ia(t,i,s)}function Ux(t,{promises:e,since:n,best:r,missing:s}){
     let{plan:o,now:i}=t,a=Re(e.map(({ordinal:l})=>l),o.servers.length);if(!a&&(o.isDurable||!x(t)))return Tt(s);if(!x(t)||Be(r)||e.every(({position:l})=>l.maxEpoch===
     0))return;let d=la(e,r,s);if(d)return d;if(Hx(e,r))return{waitsFor:Bx};if(r.position.epoch>0)return a||ll(t,r)?void 0:Tt(s);if(o.whenEmpty!=="start")return{waitsFor:`\
@@ -1246,141 +1247,141 @@ data:
     let c=s.filter(l=>Vx(t,l));if(c.length>0)return Tt(c);if(!(s.length===0||i-n>=o.whenEmptyAfter))return{waitsFor:`no reachable server has data. An empty master s\
     tarts after ${o.whenEmptyAfter/1e3} s`}}var Bx="the data files have lost their ends, so their positions cannot be read. See the runbook 'A damaged data file'";function Hx(t,{
     position:e}){let n=t.map(({position:r})=>r).filter(r=>r!==e&&r.epoch>0);return e.repair==="shortened"&&n.some(({file:r,repair:s})=>!e.file||!r&&s==="shortened")}
-    function Vx({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??""):void 0;return _(o,e-j)!==void 0&&Z(n.get(t.servers[s]??""),e)}var Xy=2e3;function ua(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=Xx(e),i=Kx(t,s,o);if(i)return i;let a=qx(t,e)?qy(o,[s,...r]):o,d=Math.max(n.servers.length,...mr(
+    function Vx({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??""):void 0;return _(o,e-j)!==void 0&&Z(n.get(t.servers[s]??""),e)}var zy=2e3;function ua(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=Xx(e),i=Kx(t,s,o);if(i)return i;let a=qx(t,e)?Gy(o,[s,...r]):o,d=Math.max(n.servers.length,...yr(
     [s,...r].map(({membership:w})=>w))),c=[...Array(d).keys()].filter(w=>!r.some(A=>A.ordinal===w)),l=r.reduce((w,{term:A})=>A.epoch>w.epoch?A:w,s.term),[u]=a;if(!u)
     return Tt(c);let p=c.filter(w=>!(Be(u)&&zx(t,e,w,u))),f={...e,ranked:a,best:u,missing:c,expected:p,lastTerm:l},m=Yx(t,f);if(m)return m;let y=Qx(t,f),S=Be(u)?void 0:
-    Gy(t,f,y);return S?{waitsFor:S}:y?Gx(f):Yy(t,f)}function qx(t,{own:e,since:n}){let r=rr(t,e,e.term.master),s=r!==void 0&&r.server!=="recovering"&&!se(r);return t.
-    now-n<t.plan.whenAbandonedAfter*(s?2:1)}function Gx({ranked:t,promises:e,best:n,missing:r}){let s=t.find(o=>_n(o,e));return s?{choice:ms(s),isCertain:!0}:eM(e,n,
-    r)}function Yx(t,e){let{best:n,own:r,missing:s,expected:o,lastTerm:i,since:a}=e,d=Zx(t,i,a),c=o.filter(u=>{let p=fs(t,r,u);return u!==d&&(p==="running"||p==="st\
-    opped"&&!Be(n))});return c.length>0&&Jx(t,n,a)?Tt(c):i.epoch===0&&s.includes(0)&&fs(t,r,0)!==void 0?Tt([0]):void 0}function Kx(t,e,n){let r=Hf(t,e)&&n.find(({ordinal:o})=>o===
-    t.plan.ordinal);if(r)return{choice:{...ms(r),isForced:!0},isCertain:!1};let s=Bf(t);return s===void 0?void 0:{waitsFor:`an operator has chosen server ${s}`}}function Xx(t){
+    Yy(t,f,y);return S?{waitsFor:S}:y?Gx(f):Ky(t,f)}function qx(t,{own:e,since:n}){let r=or(t,e,e.term.master),s=r!==void 0&&r.server!=="recovering"&&!se(r);return t.
+    now-n<t.plan.whenAbandonedAfter*(s?2:1)}function Gx({ranked:t,promises:e,best:n,missing:r}){let s=t.find(o=>_n(o,e));return s?{choice:ys(s),isCertain:!0}:eM(e,n,
+    r)}function Yx(t,e){let{best:n,own:r,missing:s,expected:o,lastTerm:i,since:a}=e,d=Zx(t,i,a),c=o.filter(u=>{let p=hs(t,r,u);return u!==d&&(p==="running"||p==="st\
+    opped"&&!Be(n))});return c.length>0&&Jx(t,n,a)?Tt(c):i.epoch===0&&s.includes(0)&&hs(t,r,0)!==void 0?Tt([0]):void 0}function Kx(t,e,n){let r=Hf(t,e)&&n.find(({ordinal:o})=>o===
+    t.plan.ordinal);if(r)return{choice:{...ys(r),isForced:!0},isCertain:!1};let s=Bf(t);return s===void 0?void 0:{waitsFor:`an operator has chosen server ${s}`}}function Xx(t){
     let{promises:e,suspects:n=[]}=t,r=e.filter(({server:f})=>f!=="incompatible"),s=f=>Number(r.some(m=>sM(f,m.position))),o=[...r].sort((f,m)=>s(f)-s(m)||tM(m,f,t)),
     i=o.filter(({ordinal:f})=>!n.includes(f)),[a]=i,d=a?.position.wasMaster&&a.position.epoch===o[0]?.position.epoch;if(a!==void 0&&a.term.epoch>=(o[0]?.position.epoch??
     0)&&(Be(a)||d))return[...new Set([...i,...o])];if(a===o[0])return o;let l=i.filter(f=>Be(f)&&_n(f,e)),p=e.length>=t.own.size&&e.every(({position:f})=>f.epoch>0)&&
-    a?.position.stream?[a]:[];return[...new Set([...l,...p,...o])]}function zx(t,{own:e,suspects:n,since:r},s,o){let i=rr(t,e,s);return!i||i.ballot.epoch<o.ballot.epoch||
-    !x(t)?!1:n?.includes(s)||i.disk?.hasFailed?!0:se(i)&&!se(o)&&t.now-r>=Xy}function Jx({now:t,incarnation:e},n,r){return t-r<Xy||V(e?.record)&&n.position.epoch===
+    a?.position.stream?[a]:[];return[...new Set([...l,...p,...o])]}function zx(t,{own:e,suspects:n,since:r},s,o){let i=or(t,e,s);return!i||i.ballot.epoch<o.ballot.epoch||
+    !x(t)?!1:n?.includes(s)||i.disk?.hasFailed?!0:se(i)&&!se(o)&&t.now-r>=zy}function Jx({now:t,incarnation:e},n,r){return t-r<zy||V(e?.record)&&n.position.epoch===
     0}function Qx({plan:t,incarnation:e},{lastTerm:n}){return t.isDurable&&n.isWritable&&!V(e?.record)}function Zx(t,e,n){let{master:r}=e;if(!(r===void 0||r===t.plan.
     ordinal||e.isWritable!==x(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function eM(t,e,n){let r=la(t,e,n);return r||{waitsFor:`no reachable server prov\
     ably has every confirmed write. ${n.length>0?`Waiting for ${ae(n)}`:"Data has been lost on at least one server"}. ${Ut}`}}function tM(t,e,{preferred:n,prompt:r}){
     let s=o=>Number(o(t)??0)-Number(o(e)??0);return nM(t,e)||s(({ordinal:o})=>o===n)||s(({canServe:o,ballot:i})=>i.epoch>1&&o)||s(({skipped:o})=>!o)||s(({position:o})=>o.
     wasMaster)||s(o=>o.term.epoch>0&&!Rn(o)&&!o.disk?.isFull)||s(({position:o})=>!o.mayHaveLostWrites)||s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(o))||e.ordinal-
-    t.ordinal}function nM(t,e){let[n,r]=[t.position,e.position];if(!(n.received||r.received)||n.epoch===0||r.epoch===0)return rM(n,r);let[s,o]=[Ky(t),Ky(e)];return s.
-    id===o.id&&s.sourceMark&&o.sourceMark?rn(s.sourceMark,o.sourceMark):s.id===o.id?s.offset-o.offset||+!n.received-+!r.received:s.epoch-o.epoch||s.since-o.since}function Ky({
+    t.ordinal}function nM(t,e){let[n,r]=[t.position,e.position];if(!(n.received||r.received)||n.epoch===0||r.epoch===0)return rM(n,r);let[s,o]=[Xy(t),Xy(e)];return s.
+    id===o.id&&s.sourceMark&&o.sourceMark?rn(s.sourceMark,o.sourceMark):s.id===o.id?s.offset-o.offset||+!n.received-+!r.received:s.epoch-o.epoch||s.since-o.since}function Xy({
     position:t,term:e}){let{received:n,stream:r,file:s,epoch:o,maxEpoch:i}=t;return r?{...r,epoch:r.offset>0?o:0,since:1/0}:n??{epoch:s?.epoch??(e.isWritable?i:o),id:"",
     offset:0,since:0}}function rM(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(
     t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream){let s=({estimate:o})=>o??Number.MAX_SAFE_INTEGER;
     return t.file&&e.file?rn(t.file,e.file):n||s(t)-s(e)}let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}function sM(t,e){
-    let{isSnapshot:n,wasMaster:r,received:s,epoch:o,estimate:i=0}=t.position;return!n||!r||s||e.received||e.epoch===0?!1:e.stream?Math.min(e.stream.offset,Us(t.term,
-    e.stream.id))>i:e.isSnapshot===!0&&e.maxEpoch>o&&Number(e.estimate)>i}var zy=300,ul=1500,Jy={running:3e3,stopped:3e4,loading:6e5},Qy=200,oM=1200,Zy=300,iM=3e3,aM={servers:200,sentinels:500},dM=100;function eg(t,e,n,r){let{member:s,
-    own:o,switchover:i,isNodeLost:a}=n,d=an(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=Qy?cM(t,e.election,n):e.election;return pM(t,{...e,sealedSince:f,election:y},
-    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",uM(t,e,d)):e,u=Uy(t,s,d,o,a),p=r.add("detection",u)??i??lM(t,d,o);return p?rg(t,l,n,p,r.
-    nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:l},u.why)}function cM(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=Hs(n.ballot,[r,...Y(t)]).
+    let{isSnapshot:n,wasMaster:r,received:s,epoch:o,estimate:i=0}=t.position;return!n||!r||s||e.received||e.epoch===0?!1:e.stream?Math.min(e.stream.offset,Hs(t.term,
+    e.stream.id))>i:e.isSnapshot===!0&&e.maxEpoch>o&&Number(e.estimate)>i}var Jy=300,ul=1500,Qy={running:3e3,stopped:3e4,loading:6e5},Zy=200,oM=1200,eg=300,iM=3e3,aM={servers:200,sentinels:500},dM=100;function tg(t,e,n,r){let{member:s,
+    own:o,switchover:i,isNodeLost:a}=n,d=an(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=Zy?cM(t,e.election,n):e.election;return pM(t,{...e,sealedSince:f,election:y},
+    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",uM(t,e,d)):e,u=By(t,s,d,o,a),p=r.add("detection",u)??i??lM(t,d,o);return p?sg(t,l,n,p,r.
+    nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:l},u.why)}function cM(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=qs(n.ballot,[r,...Y(t)]).
     filter(({position:o})=>o.stream);return{...e,prompt:s.map(({ordinal:o})=>o)}}function lM(t,e,n){let r=e.master===n.ordinal?n:L(t,e.master),o=!(r?.isLeading||r?.
     isPreparing||n.hasCaughtUp)||x(t)&&t.override?.loadsCopy;return vn(t)&&o?{reason:"manual-promotion",isOwn:!0}:void 0}function uM(t,{election:e,lastCrashMs:n},r){
     let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==o)||e.reason==="switchover"||!r.isWritable)return h({lastCrashMs:n},"finished");let{
     reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[C(t,o),C(t,e.oldMaster)];return{...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[g("failover-completed",
-    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function pM(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=R=>rg(t,e,n,
-    R,r.nextNumber),l=R=>h({failover:{...e,attempt:void 0}},R),u=ng(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
+    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function pM(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=R=>sg(t,e,n,
+    R,r.nextNumber),l=R=>h({failover:{...e,attempt:void 0}},R),u=rg(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
     no master`,u),again:100}),a.epoch===0){let R=gM(t,e.sealedSince);return R?c(R):l("waiting for server 0 to start the new topology")}if(a.isWritable!==x(t))return c(
     {reason:"phase-changed",afterMs:ul});let p=d?.master===s.ordinal?i:L(t,d?.master);if(p?.isPreparing){let R=`server ${p.ordinal} has been elected, and is startin\
-    g`,O=yM(t,n,p,e.sealedSince);return O?{...c(O),why:R}:l(R)}if(s.isDurable&&!vr(o))return l("writing the promise to the volume");let f=[i,...Y(t)],m=e.election?.
+    g`,O=yM(t,n,p,e.sealedSince);return O?{...c(O),why:R}:l(R)}if(s.isDurable&&!br(o))return l("writing the promise to the volume");let f=[i,...Y(t)],m=e.election?.
     epoch===a.epoch&&!d?e.election:void 0,{suspects:y}=a,S={own:i,suspects:y,preferred:m?.preferred,prompt:m?.prompt,since:e.sealedSince},w=m!==void 0&&fM(t,i,m);if(m&&
-    a.coordinator===t.agentId&&w){let R=ua(t,{...S,promises:Hs(a,f)});if("choice"in R)return SM(t,e,m,R)}let A=ua(t,{...S,promises:tg(t,n)});if("waitsFor"in A&&mM(o,
+    a.coordinator===t.agentId&&w){let R=ua(t,{...S,promises:qs(a,f)});if("choice"in R)return SM(t,e,m,R)}let A=ua(t,{...S,promises:ng(t,n)});if("waitsFor"in A&&mM(o,
     p)&&!hM(o))return l(A.waitsFor);let b=m!==void 0&&!w||vn(t)&&!d&&!m;return c({reason:m?.reason??"election-stalled",suspects:y,isOwn:b,afterMs:b?0:ul})}function fM(t,e,{
-    votedAt:n,isRaised:r}){let{plan:s,realNow:o}=t;return!(!s.isDurable&&o-(n??o)>=iM)&&(r||!sg(t,e))}function mM({ballot:t,choice:e},n){return!e||n!==void 0&&n.term.
-    epoch<t.epoch}function hM({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}function tg(t,{member:e,own:n}){let r={...e.ballot,sizes:og(
-    t,n)};return[n,...Y(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function yM(t,e,n,r){let{ballot:s,choice:o}=e.member;if(t.now-r<Qy||o?.isForced||
-    !s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=tg(t,e),c=ua(t,{own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&
+    votedAt:n,isRaised:r}){let{plan:s,realNow:o}=t;return!(!s.isDurable&&o-(n??o)>=iM)&&(r||!og(t,e))}function mM({ballot:t,choice:e},n){return!e||n!==void 0&&n.term.
+    epoch<t.epoch}function hM({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}function ng(t,{member:e,own:n}){let r={...e.ballot,sizes:ig(
+    t,n)};return[n,...Y(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function yM(t,e,n,r){let{ballot:s,choice:o}=e.member;if(t.now-r<Zy||o?.isForced||
+    !s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=ng(t,e),c=ua(t,{own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&
     d.find(({ordinal:p})=>p===c.choice.master);if(!l||a.includes(l.ordinal)||!l.canServe||se(l))return;let{server:u}=n;return u==="loading"||u==="stopped"&&!se(n)&&
-    !n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:Jy[u]}:{reason:"winner-not-ready",suspects:a,afterMs:Jy.running}}function gM(t,e){let{plan:n,now:r}=t,
+    !n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:Qy[u]}:{reason:"winner-not-ready",suspects:a,afterMs:Qy.running}}function gM(t,e){let{plan:n,now:r}=t,
     s=N(t).some(({server:o})=>o==="recovering")?ul:0;return n.ordinal===0||vn(t)?{reason:"first-start",isOwn:!0,afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?
-    {reason:"first-start"}:void 0}function ng(t,e=!1){return e||t>=dM?aM:{}}function SM(t,e,{epoch:n,suspects:r,openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.
+    {reason:"first-start"}:void 0}function rg(t,e=!1){return e||t>=dM?aM:{}}function SM(t,e,{epoch:n,suspects:r,openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.
     master)&&t.now-s<oM)return h({failover:e},`waiting for an alternative to server ${o.master}`);let a={to:C(t,o.master),epoch:n,loss:i?void 0:"writes-only-on-unav\
     ailable-servers"},d=[g("candidate-chosen",{...a,reason:o.isForced?"manual-promotion":"most-up-to-date"})];return{...h({failover:{...e,attempt:void 0},choice:o},
-    "a master is chosen"),log:d}}function rg(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,u=e.attempt?.after===c&&e.attempt.reason===
-    a?e.attempt:{reason:a,after:c,since:i},p=(O,X)=>({...h({failover:{...e,attempt:u}},O,X),again:50}),f=RM(t,n,r,s,u.since);if(f)return u={...u,votes:void 0},p(f,ng(
-    i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&sg(t,r)?vM(t):void 0,S=Math.max(c+1,y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),
+    "a master is chosen"),log:d}}function sg(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,u=e.attempt?.after===c&&e.attempt.reason===
+    a?e.attempt:{reason:a,after:c,since:i},p=(O,X)=>({...h({failover:{...e,attempt:u}},O,X),again:50}),f=RM(t,n,r,s,u.since);if(f)return u={...u,votes:void 0},p(f,rg(
+    i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&og(t,r)?vM(t):void 0,S=Math.max(c+1,y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),
     x(t)&&c>=1&&u.votes?.outcome!=="won"){let O=bM(t,u,S,o);if(u=O.memory,u.votes?.outcome!=="won"||s.isHeld)return{...O,memory:{failover:{...e,attempt:u}}}}let w=u.
     votes?.epoch??S;if(a==="sentinels-report-wrong-master")return wM(t,e,u,w);if(s.isHeld)return p("waiting for a replica to catch up");let A={epoch:w,coordinator:t.
-    agentId,isWritable:x(t),sizes:og(t,r),suspects:s.suspects},b={epoch:w,reason:a,preferred:d,suspects:s.suspects,openedAt:i,oldMaster:n.record.term.master,since:u.
+    agentId,isWritable:x(t),sizes:ig(t,r),suspects:s.suspects},b={epoch:w,reason:a,preferred:d,suspects:s.suspects,openedAt:i,oldMaster:n.record.term.master,since:u.
     since,votedAt:u.votedAt,isRaised:u.isRaised},R=[g("election-started",{epoch:w,reason:a})];return{...h({failover:{...e,attempt:void 0,election:b},ballot:A},"a ba\
-    llot is open"),log:R}}function sg(t,e){let{plan:n}=t,r=[e,...N(t)].map(({term:i})=>i);if(r.length>=n.servers.length||e.ballot.epoch<1)return!1;let s=r.filter(({
+    llot is open"),log:R}}function og(t,e){let{plan:n}=t,r=[e,...N(t)].map(({term:i})=>i);if(r.length>=n.servers.length||e.ballot.epoch<1)return!1;let s=r.filter(({
     master:i})=>i!==void 0).length,o=n.hasSentinel||s<r.length;return vn(t)||n.persistent&&o&&s>0&&s<T(n.servers.length)}function vM({realNow:t,wallClockOffset:e=0}){
-    return Math.floor((t+e)/1e3)}function wM({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+Zy};return{...h({failover:{...n,attempt:i}},"cor\
+    return Math.floor((t+e)/1e3)}function wM({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+eg};return{...h({failover:{...n,attempt:i}},"cor\
     recting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[g("election-started",{epoch:o,reason:r})]}}function bM(t,e,n,r){let{now:s,
-    realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=Dy(t,a,r),{epoch:l,outcome:u}=c.memory;if(u==="fa\
-    iled"){let m=s+Zy*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.why},again:50}}let p=u==="outvoted"?{epoch:l,since:s}:c.memory,f=c.
+    realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=Fy(t,a,r),{epoch:l,outcome:u}=c.memory;if(u==="fa\
+    iled"){let m=s+eg*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.why},again:50}}let p=u==="outvoted"?{epoch:l,since:s}:c.memory,f=c.
     orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function RM(t,{record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.
     term,{reason:d,afterMs:c=0}=r,l=N(t).filter(({server:w})=>w!=="recovering");if(i-s<c+EM(n,l,r))return"an election is about to start";if(vn(t))return;let u=[n,...l].
     map(({ordinal:w})=>w),p=[...o.servers.keys()].filter(w=>!u.includes(w)),f=o.isDurable||!x(t)||d==="sentinels-report-wrong-master";if(f&&!Re(u,o.servers.length))
     return`an election needs a majority of the agents. Waiting for ${ae(p)}`;if(f)return;let m=n.ballot.coordinator===""&&a===o.ordinal;if(AM(t,m?e.term.epoch:n.ballot.
     epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+o.failoverTimeout)return;let S=p.filter(w=>{
     let A=t.servers.get(o.servers[w]);if(w===a||!A)return!1;if(Z(A,i))return!Re(u,o.servers.length);let b=P(A,s);return b?b.priority!==0:A.askedAt<s});return S.length>
-    0?`leaving the failover to the Sentinels, because ${ae(S)} has no agent`:void 0}function EM(t,e,{reason:n,isOwn:r}){if(se(t)&&n!=="switchover")return zy*(e.length+
+    0?`leaving the failover to the Sentinels, because ${ae(S)} has no agent`:void 0}function EM(t,e,{reason:n,isOwn:r}){if(se(t)&&n!=="switchover")return Jy*(e.length+
     t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-not-ready",i=({ordinal:a})=>a===t.term.master&&!o?s:a<t.ordinal;return r?
-    0:zy*e.filter(a=>i(a)&&!se(a)).length}function AM(t,e,n){let r=D(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s?!1:Z(s,t.now)?ia(t,r.master,n):s.askedAt<
-    n||s.contact==="answered"&&s.info?.role==="master"}function og(t,e){let n=[e,...N(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(
+    0:Jy*e.filter(a=>i(a)&&!se(a)).length}function AM(t,e,n){let r=D(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s?!1:Z(s,t.now)?ia(t,r.master,n):s.askedAt<
+    n||s.contact==="answered"&&s.info?.role==="master"}function ig(t,e){let n=[e,...N(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(
     n.map(({size:o})=>o))].filter(o=>Re(r,o));return s.length>0?s:[e.size]}var xM=3e4,MM=5e3;function pl(t,e){let{plan:n}=t,r=N(t).filter(se).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&!r.includes(i)))
     return{reason:"NoReplica",message:"No replica with a working disk is connected to the master."};if(!OM(t))return{reason:"TooFewSentinels",message:"Too few Senti\
     nels outside the master's pod reply."};let s=T(n.servers.length);return!n.isDurable||kM(t)>=s?void 0:{reason:"TooFewAgents",message:`An election needs the agent\
-    s of ${s} replicas with working disks, connected to each other on port ${qs}.`}}function OM({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>_(e.get(o),n-
+    s of ${s} replicas with working disks, connected to each other on port ${Ys}.`}}function OM({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>_(e.get(o),n-
     me)),s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=T(t.sentinels.length)}function kM(t){let e=N(t).filter(r=>r.server!=="rec\
-    overing"&&!se(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function ig(t,{replicas:e}){
-    let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!L(t,r));return n.length>0?ae(n.map(({ordinal:r})=>r).sort()):void 0}function ag(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
+    overing"&&!se(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function ag(t,{replicas:e}){
+    let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!L(t,r));return n.length>0?ae(n.map(({ordinal:r})=>r).sort()):void 0}function dg(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
     since:o=r}=e;if(E(t)?.role!=="master")return PM;if(r-s<MM)return h(e,"checked recently");let i=pl(t,n);if(!i){let u=e.isLogged?[g("failover-possible")]:[];return{
     ...h({checkedAt:r},"a failover is possible"),log:u}}let{reason:a,message:d}=i,c=r-o>=xM,l=c&&!e.isLogged?[g("failover-impossible",{reason:a},d)]:[];return{...h(
     {checkedAt:r,since:o,isLogged:c},d),log:l}}var PM=h({},"not master");var IM=2e3,TM={own:0,servers:0};function An({observed:t,nextNumber:e},n){let r=e();return{...mt({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
     r)]}}function et({observed:t,receivedAt:e},n,r){return t.now-e<IM?mt({},r):U(n,r)}function mt(t,e){return{memory:t,orders:[],needs:TM,why:e,again:20}}function U({
     order:t},e){let n=[e?g("order-refused",{order:t},e):g("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
     one",log:n}}var we={agents:2e3};function xn({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function Kt({plan:t},e){return e?.
-    role==="replica"&&!t.servers.includes(e.master)}function hs({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function Xt({phase:t}){
+    role==="replica"&&!t.servers.includes(e.master)}function gs({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function Xt({phase:t}){
     return t==="promoting"||t==="active"}function ml({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
     promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function hl(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
     load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||ml(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function pa(t,e=Number.
-    NEGATIVE_INFINITY){return hs(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Xt(r.record)})}function dg(t){let{record:e,isSaving:n}=t.
+    NEGATIVE_INFINITY){return gs(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Xt(r.record)})}function cg(t){let{record:e,isSaving:n}=t.
     incarnation;return n?h(void 0,"writing the topology's phase to the volume",we):e?.phase==="receiving"?CM(t,e):_M(t)?B({phase:"active"},"volume-in-use"):e?NM(t,e):
     !t.plan.hasServer||t.server.state==="waiting"?B({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",we)}function yl({incarnation:t}){let e=[t.record,
     ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Xt(n))}function _M({data:t,server:e,sentinelState:n}){return t.there||
     e.state==="running"||n.configEpoch>0||n.hadData}function NM(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
     "active");if(o)return B({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!yl(t))return h(void 0,"no data is expected",we);let i=pa(t);if(i.length>0)
-    return fl(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return cg(
+    return fl(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return lg(
     t,e)??fl("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return B({phase:"new",id:s.find(({id:u})=>u!==void 0)?.id??
-    r.unusedId},"proposed");let a=hs(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return fl(`the agents at ${a.join(" ")} have not accepted the ID o\
+    r.unusedId},"proposed");let a=gs(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return fl(`the agents at ${a.join(" ")} have not accepted the ID o\
     f the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=pt(s);return B({phase:"receiving",id:e.id,load:c,hasReceived:!0,
-    writer:l},"all-members-agree")}function CM(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Xt),o=s.length===hs(n).length&&n.servers.
-    some((d,c)=>lg(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return B(hl(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[xn(t)??-1]??"")?.record;return a?.phase===
-    "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...B({...e,load:a.load},"copying the load record"),log:[]}:cg(t,e)??h(void 0,"receivi\
-    ng",we)}function cg(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||pa(t).length>0||e.phase!=="new"&&n.phase!=="ne\
-    w"&&!lg(t,0))return;let[r,s]=[n.load??e.load,pt([n,e])];return B({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function lg(t,e){
-    let{lineage:n,master:r}=t.epochRecord?.term??{};return n===void 0||r===void 0?!0:Y(t).some(s=>s.ordinal===e&&s.term.master!==void 0)}function ug(t){let{incarnation:e}=t,
+    writer:l},"all-members-agree")}function CM(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Xt),o=s.length===gs(n).length&&n.servers.
+    some((d,c)=>ug(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return B(hl(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[xn(t)??-1]??"")?.record;return a?.phase===
+    "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...B({...e,load:a.load},"copying the load record"),log:[]}:lg(t,e)??h(void 0,"receivi\
+    ng",we)}function lg(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||pa(t).length>0||e.phase!=="new"&&n.phase!=="ne\
+    w"&&!ug(t,0))return;let[r,s]=[n.load??e.load,pt([n,e])];return B({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function ug(t,e){
+    let{lineage:n,master:r}=t.epochRecord?.term??{};return n===void 0||r===void 0?!0:Y(t).some(s=>s.ordinal===e&&s.term.master!==void 0)}function pg(t){let{incarnation:e}=t,
     n=Y(t).find(({isLeading:a})=>a),[r,s]=[e.record,n&&e.peers.get(n.address)?.record],o=h(void 0,"the volume keeps its record");if(!gl(t)||e.isSaving||!r?.id||!s?.
     id||r.id===s.id||V(r)||V(s))return o;if(s.phase==="active")return r.phase==="active"?o:B(s,"joining-the-master");let i=s.phase==="receiving"?s.writer:void 0;return B(
     {phase:"receiving",id:s.id,load:s.load,writer:i,hasReceived:!0},"joining-the-head")}function gl({data:t,epochRecord:e}){return!t.there&&e!==void 0&&e.term.master===
     void 0}function fl(t){return h(void 0,t,we)}function B(t,e){return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:we,why:e,log:[g("incarnation",{
-    phase:t.phase,id:t.id,reason:e})]}}function pg(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return U(e,"This pod's topology has no 'backup'\
+    phase:t.phase,id:t.id,reason:e})]}}function fg(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return U(e,"This pod's topology has no 'backup'\
      setting.");if(V(r))return U(e);if(!a||r.phase!=="active"&&r.phase!=="receiving")return U(e,"The topology is starting, or is being promoted.");if(r.writer?.migration&&
     r.writer.role!=="active")return U(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=N(n).filter(({server:m})=>m!=="recover\
     ing");if(d.some(({isLeading:m})=>m))return U(e,"Another server is the master or the head.");if(!Re([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return et(
     t,e,"A restore needs a majority of the servers.");let c=P($(n),s);if(!c&&n.server.state==="running")return et(t,e,"The server does not reply.");let l=c?.loading?
     void 0:c?.keys,u=fa(e.keys,l);if(u)return U(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
-    ...B(yg(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function fg(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
-     or expires",r?we:void 0);if(!e||n)return s;let i=vl(t).filter(c=>V(c)&&c.id!==e.id).find(c=>LM(t,c)||gg(t,c));if(i)return B(yg(e,i),"restore-joined");let a=V(e)?
-    e.load?.replaces:void 0,d=a&&DM(t,a);return!d||d.id===e.id||V(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function mg(t){let{record:e,peers:n}=t.
+    ...B(gg(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function mg(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
+     or expires",r?we:void 0);if(!e||n)return s;let i=vl(t).filter(c=>V(c)&&c.id!==e.id).find(c=>LM(t,c)||Sg(t,c));if(i)return B(gg(e,i),"restore-joined");let a=V(e)?
+    e.load?.replaces:void 0,d=a&&DM(t,a);return!d||d.id===e.id||V(d)?s:B({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function hg(t){let{record:e,peers:n}=t.
     incarnation;if(!e?.load?.replaces||e.phase==="active")return t;let r=new Map([...n].filter(([,s])=>s.record.id===e.id));return{...t,incarnation:{...t.incarnation,
-    peers:r}}}function hg({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
+    peers:r}}}function yg({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
     missed:r}}}function Sl({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
-    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function yg(t,{id:e,load:n}){
+    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function gg(t,{id:e,load:n}){
     return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function vl({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
     record??[])}function LM(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[xn(t)??-1]??"")?.record===
-    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function gg(t,{id:e,phase:n}){return vl(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function DM(t,e){
-    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return vl(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>gg(t,d));let o=r?.term;if(o?.master===
+    e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function Sg(t,{id:e,phase:n}){return vl(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function DM(t,e){
+    let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return vl(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>Sg(t,d));let o=r?.term;if(o?.master===
     void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
-    phase===(o.isWritable?"active":"receiving")?i:void 0}function Sg(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
+    phase===(o.isWritable?"active":"receiving")?i:void 0}function vg(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
     return U(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let l=P($(n),o);if(!l||l.loading)return et(t,e,"The head is not running, \
     or is loading its data.");let u=fa(e.keys,wl(r)||l.keys);return u||i===void 0?U(e,u):An(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
     if(a===void 0)return mt(s,"keeping the dump");if(a!=="done")return U(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
     d.replaces.dump||!V(r))return U(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...B({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
-    function fa(t,e){return jo({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function wl(t){return V(t)?t.load?.replaces?.keys:0}var FM=2e3;function bl({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function wg(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
+    function fa(t,e){return Wo({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function wl(t){return V(t)?t.load?.replaces?.keys:0}var FM=2e3;function bl({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function bg(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
     a=b=>({...h(void 0,b,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a("the server must restart\
     , because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let b=[{do:"set-fact",fact:"incomplete",holds:!0},{do:"read-posi\
     tion",number:e()}];return{...a("the volume is from another topology"),orders:b}}let c=[...t.agents.values()].map(({report:b})=>b),l=Fu(n.ordinal,n.servers.length,
@@ -1388,18 +1389,18 @@ data:
     u,b.epoch))}let f=r-s.since<FM&&!c.some(({isLeading:b})=>b),y=u===0&&c.every(b=>b.server==="recovering"&&b.term.epoch===0)&&n.persistent&&n.whenEmpty!=="start";
     if(l.length>0&&!i&&(p||f||y))return a(`this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for ${ae(l)}\
     . ${Ut}`);let S=ju(c,u),w=[{do:"save-record",record:S}];i&&w.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to the volume"),
-    orders:w,log:[g("record-created",{epoch:S.term.epoch,reason:A})]}}function bg(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-j,d=o.term.master===void 0&&
-    i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,l=(fr=-1)=>fr>i.epoch||(d||c)&&fr===i.epoch;if(n.isDurable||
-    !x(t))return vg;if(s.state==="absent")return h(void 0,"the volume has not been read");let u=D(t,a),p=Or(t,u.master);if(!l(u.epoch)||u.epoch>=na(t)||p===void 0)return _(
-    t.sentinels.get(n.nearest),a)?vg:WM;let f={sentinels:100,servers:100,own:100},m=C(t,p),{epoch:y}=u,S=u.votes>=T(n.sentinels.length)&&P(t.servers.get(m),a)?.role===
-    "master",w=p!==n.ordinal&&e.peers.some(({term:fr})=>fr.epoch===y&&fr.master===p),A=u.votes>=T(n.sentinels.length)&&$M(t,m);if(!S&&(d||!w)&&!A)return h(void 0,`t\
+    orders:w,log:[g("record-created",{epoch:S.term.epoch,reason:A})]}}function Rg(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-j,d=o.term.master===void 0&&
+    i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,l=(hr=-1)=>hr>i.epoch||(d||c)&&hr===i.epoch;if(n.isDurable||
+    !x(t))return wg;if(s.state==="absent")return h(void 0,"the volume has not been read");let u=D(t,a),p=Pr(t,u.master);if(!l(u.epoch)||u.epoch>=na(t)||p===void 0)return _(
+    t.sentinels.get(n.nearest),a)?wg:WM;let f={sentinels:100,servers:100,own:100},m=C(t,p),{epoch:y}=u,S=u.votes>=T(n.sentinels.length)&&P(t.servers.get(m),a)?.role===
+    "master",w=p!==n.ordinal&&e.peers.some(({term:hr})=>hr.epoch===y&&hr.master===p),A=u.votes>=T(n.sentinels.length)&&$M(t,m);if(!S&&(d||!w)&&!A)return h(void 0,`t\
     he Sentinels report ${m} as master`,f);let[b,R]=[E(t),s.run];if(s.state==="running"&&!b)return h(void 0,"querying the local server",f);let O=b?.master===m&&b.linkUp,
-    X=b&&R!==void 0&&!O?{run:R,replicationId:Bs(b),position:sn(o,n.ordinal,{run:R,info:b})??Ye(o,n.ordinal,Je(t))}:void 0,k=p===n.ordinal&&X?jM(o,X.position,b):void 0,
-    {lineage:nt,forcedIn:oe}=o.term,tb={epoch:y,master:p,isWritable:!0,startOffset:0,lineage:nt,forcedIn:oe,ancestry:k};return h({...o,promised:{...Ke,epoch:y},term:tb,
-    joinedWith:X},`adopting the master ${m}`)}function Rg(t,e){let{term:n}=e,r=Je(t)?.file?.epoch??0;return!t.plan.isDurable&&n.isWritable&&r>n.epoch&&r<na(t)?{...e,
-    term:{epoch:r,isWritable:!0,startOffset:0}}:e}function jM({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??e.stream.offset};return $s(
+    X=b&&R!==void 0&&!O?{run:R,replicationId:Vs(b),position:sn(o,n.ordinal,{run:R,info:b})??Ye(o,n.ordinal,Je(t))}:void 0,k=p===n.ordinal&&X?jM(o,X.position,b):void 0,
+    {lineage:nt,forcedIn:oe}=o.term,nb={epoch:y,master:p,isWritable:!0,startOffset:0,lineage:nt,forcedIn:oe,ancestry:k};return h({...o,promised:{...Ke,epoch:y},term:nb,
+    joinedWith:X},`adopting the master ${m}`)}function Eg(t,e){let{term:n}=e,r=Je(t)?.file?.epoch??0;return!t.plan.isDurable&&n.isWritable&&r>n.epoch&&r<na(t)?{...e,
+    term:{epoch:r,isWritable:!0,startOffset:0}}:e}function jM({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??e.stream.offset};return Us(
     {term:t,position:{...e,stream:r}})}function $M(t,e){let{plan:n,now:r,servers:s}=t,o=E(t);return o?.role!=="master"||e===n.me||!Z(s.get(e),r)?!1:n.minReplicas>0&&
-    o.replicas.length===0}var vg=h(void 0,"the Sentinels report no newer master"),WM=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var UM=100,BM=500,HM=1e3;function Eg(t,e,n,r,s){let{now:o,plan:i}=t,a=qM(t,e),d=E(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
+    o.replicas.length===0}var wg=h(void 0,"the Sentinels report no newer master"),WM=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var UM=100,BM=500,HM=1e3;function Ag(t,e,n,r,s){let{now:o,plan:i}=t,a=qM(t,e),d=E(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
     pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(De(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
     Al(t,d,a.role);if(l&&Rl(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&GM(t,d,n)){let m=a.changedAt??o;if(Rl(n,a.role)&&o-m<i.
     failoverTimeout||!YM(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=VM(t,n,r);if(u)return h(a,u);
@@ -1409,26 +1410,26 @@ data:
     plan:n,server:r,results:s},o){let i=e-t,a=!n.isDurable&&i-(o.stalledMs??0)>BM;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
     void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
     pending:void 0,since:t+UM}}function GM(t,e,n){let{isDurable:r,me:s}=t.plan;return!r&&x(t)&&!tn(e,s)&&!Al(t,e,n)}function YM(t,e,n){let r=Math.max(n,t.now-HM),s=D(
-    t,r);return s.answered>=T(t.plan.sentinels.length)&&s.epoch<=e&&!Ls(t,r)}function El(t,e){return t.pending===void 0&&Rl(e,t.role)}function Ag(t,e,n){let r=E(t);
+    t,r);return s.answered>=T(t.plan.sentinels.length)&&s.epoch<=e&&!Fs(t,r)}function El(t,e){return t.pending===void 0&&Rl(e,t.role)}function xg(t,e,n){let r=E(t);
     if(!(!r||r.loading||!El(e,n)))return De(t)>=(e.since??1/0)&&Al(t,r,n)?r:void 0}function Al(t,e,n){return n.kind==="follower"?e.master===C(t,n.master):n.kind==="\
     leader"?n.isWritable===(e.role==="master"):n.staysMaster?e.role==="master":tn(e,t.plan.me)}function Rl(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind===
     "sealed"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind!=="follower"?!1:t.master===e.master&&t.isHeld===
-    e.isHeld&&t.skipsRejected===e.skipsRejected}var KM=100;function xg(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Y(t);if(o.length<r.size&&XM(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
-    e.ballot:s.promised,a=n.isDurable?o:o.filter(({ballot:u})=>u.coordinator!==""),d=hd(i,a),c=u=>u.choice&&Sr(u.ballot,d),l=c(e)?e.choice:o.find(c)?.choice;return{
+    e.isHeld&&t.skipsRejected===e.skipsRejected}var KM=100;function Mg(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Y(t);if(o.length<r.size&&XM(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
+    e.ballot:s.promised,a=n.isDurable?o:o.filter(({ballot:u})=>u.coordinator!==""),d=hd(i,a),c=u=>u.choice&&wr(u.ballot,d),l=c(e)?e.choice:o.find(c)?.choice;return{
     ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function XM(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);
     if(e.term.master===n.ordinal&&e.joinedWith?.run===s.run)return gd(e,o,"leading");let i=!Je(t)&&(s.state==="waiting"||E(t)?.keys===0);return gd(e,o,i?"empty":void 0)}
-    function Mg(t,e,n,r,s){if(!n)return JM(t,e,s);let{ballot:o,choice:i,record:a}=n,d=QM(t,n,r),c=d.kind==="sealed"&&E(t)?.role==="master",l=c?s.add("demotion",ZM(t,
-    n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",Eg(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?tO(
-    t,n,p,u,r):void 0,m=f?.stream&&s.add("scan",nO(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Ye(a,-1,Je(t)).file});let y=s.add("adoption",bg(t,n)),
+    function Og(t,e,n,r,s){if(!n)return JM(t,e,s);let{ballot:o,choice:i,record:a}=n,d=QM(t,n,r),c=d.kind==="sealed"&&E(t)?.role==="master",l=c?s.add("demotion",ZM(t,
+    n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",Ag(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?tO(
+    t,n,p,u,r):void 0,m=f?.stream&&s.add("scan",nO(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Ye(a,-1,Je(t)).file});let y=s.add("adoption",Rg(t,n)),
     S=t.isSavingRecord?void 0:y??rO(t,n,u,f);S&&s.add("record",sO(t,a,S));let w=aO(t),A=w!=="down"&&w!=="unresponsive",b=u.kind==="leader"&&w!=="down"&&El(p,u),R=i!==
-    void 0&&on(n)&&(!f||Fs(f,i.position)),O={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:w,canServe:dO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.
-    override&&!0,ballot:o,position:vr(n)&&zM(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:oe})=>oe),replication:r.replication,
+    void 0&&on(n)&&(!f||$s(f,i.position)),O={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:w,canServe:dO(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.
+    override&&!0,ballot:o,position:br(n)&&zM(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:oe})=>oe),replication:r.replication,
     isLeading:b,isPreparing:R?A:u.kind==="leader"&&w!=="down"&&!b,...oO(t,a,u.kind==="follower"&&!r.isExiting)},{replaced:X}=l??{};return{...y&&a.term.master===n.ordinal&&
-    y.term.master!==n.ordinal?{ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:X,isDeposed:c,report:Og(O,e.report)}}function zM(t,e){return!e.isWritable&&
+    y.term.master!==n.ordinal?{ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:X,isDeposed:c,report:kg(O,e.report)}}function zM(t,e){return!e.isWritable&&
     t.incarnation?.isSaving?!1:e.isWritable===x(t)&&t.incarnation?.record?.phase!=="promoting"}function JM(t,e,n){if(t.server.state==="absent")return e;n.add("recov\
-    ery",wg(t,n.nextNumber));let r=t.epochRecord?0:bl(t),s=e.report?.ballot===Ke&&e.report.term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.
+    ery",bg(t,n.nextNumber));let r=t.epochRecord?0:bl(t),s=e.report?.ballot===Ke&&e.report.term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.
     plan.me,server:"recovering",canServe:!1,ballot:Ke,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:hu,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};
-    return{ballot:Ke,role:{},report:Og(o,e.report)}}function QM(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=_u(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||
+    return{ballot:Ke,role:{},report:kg(o,e.report)}}function QM(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=_u(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||
     void 0,skipsRejected:zm(t,s,r)||void 0};if(s.kind!=="leader"||!s.isWritable)return s;if(!x(t))return{...s,isWritable:!1};let o=E(t);return o?.role!=="replica"||
     tn(o,t.plan.me)&&o.replicationId===e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function ZM(t,e,n){let{now:r,plan:s}=t;if(on(
     e)||!x(t))return h({staysMaster:!1},"demoting the server");let o=an(e),{term:i}=e.record,a=i.master===s.ordinal&&e.peers.some(m=>m.term.epoch>i.epoch);if(!o&&(a||
@@ -1436,7 +1437,7 @@ data:
     {at:r},{epoch:c,votes:l}=D(t,d.at),u=c>=o.epoch&&l>=T(s.sentinels.length),p=r-d.at;if(!u&&p<KM&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h(
     {staysMaster:!0,replaced:d},"waiting for the announcement",m),again:20}}let f={staysMaster:!1,replaced:{...d,hasRedirected:!0}};return{...h(f,"redirecting the c\
     lients"),again:10}}function eO(t,{ballot:e}){let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=D(t,n-j);return s>e.epoch&&o!==r.me&&i>=T(r.sentinels.length)}function tO(t,e,n,r,{
-    isUnloaded:s,hasLostFile:o}){let{record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Ye(Rg(t,i),a,Je(t));if(d==="waiting")return Sl(t,l);let u=Ag(t,n,r);if(!(!u||c===
+    isUnloaded:s,hasLostFile:o}){let{record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Ye(Eg(t,i),a,Je(t));if(d==="waiting")return Sl(t,l);let u=xg(t,n,r);if(!(!u||c===
     void 0||o||Qe(t)&&!s))return Sl(t,sn(i,a,{run:c,info:u})??l)}function nO(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.
     get(n.number)==="done"},"reading the AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!E(t)?.isOnDisk)return h(void 0,"not\
      needed");let i=s.nextNumber();return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function rO(t,e,n,r){if(n.kind!=="se\
@@ -1445,60 +1446,60 @@ data:
     r.ordinal&&e.joinedWith?.run===t.server.run?"demote":"follow";d.push(g(c,{newMaster:C(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(g("elected",{epoch:o})),
     n.term.isWritable&&E(t)?.isOnDisk)for(let l of["incomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.
     coordinator!=="";if(s&&n.term.isWritable&&c){let{unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{phase:"active",id:l,writer:u?.writer}})}}return{...h(
-    void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function oO(t,e,n){let r=n&&iO(t,e);return{hasCaughtUp:r,aofId:r?Ao(t):void 0}}
+    void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function oO(t,e,n){let r=n&&iO(t,e);return{hasCaughtUp:r,aofId:r?Mo(t):void 0}}
     function iO(t,e){let[n,{run:r}]=[E(t),t.server];return!n?.linkUp||r===void 0?!1:sn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function aO(t){let{server:e,
     now:n,data:r}=t;return e.state==="waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":yu(t)?De(t)<e.since?"loading":"down":t.busySince!==
     void 0?Pn(t)?"busy":"unresponsive":Z($(t),n)?"unresponsive":E(t)?.loading===!1?"running":"loading"}function dO(t,{isStopping:e,health:n}){let r=t.plan.isDurable&&
-    E(t)?.isOnDisk===!1;return!e&&!r&&!n?.disk?.hasFailed&&!t.isGatewayDown}function Og(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==
-    JSON.stringify(e[r]))return t}return e}var cO=900,lO=3e3,ys=50,uO=10,pO=200,kg={heartbeat:go+ys};function Pg(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
-    etection is off in this topology");let i=E(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+kg.heartbeat;
-    if(a===void 0||a!==e.master||!c)return h({master:a,since:d},"the master is reachable",kg);if(ma(e))return h(e,"the master's node was reported as lost",Ig);if(e.
+    E(t)?.isOnDisk===!1;return!e&&!r&&!n?.disk?.hasFailed&&!t.isGatewayDown}function kg(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==
+    JSON.stringify(e[r]))return t}return e}var cO=900,lO=3e3,Ss=50,uO=10,pO=200,Pg={heartbeat:vo+Ss};function Ig(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
+    etection is off in this topology");let i=E(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+Pg.heartbeat;
+    if(a===void 0||a!==e.master||!c)return h({master:a,since:d},"the master is reachable",Pg);if(ma(e))return h(e,"the master's node was reported as lost",Tg);if(e.
     probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<lO?h(e,"the master's heartbeats have not been steady for long enough \
     for node loss detection"):fO(t,e,a,s-o.lastAt,n)}function fO(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
     void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.
-    filter(({at:y})=>i-y>=pO).length;if(r>=cO&&l>=uO)return{memory:{...e,declaredLostAt:i},orders:[],needs:Ig,why:"the master's node is lost",log:[g("node-lost",{master:n,
-    silentMs:Math.round(r),attempts:d.length})],again:ys};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<ys)return{...h(e,u),again:ys-
+    filter(({at:y})=>i-y>=pO).length;if(r>=cO&&l>=uO)return{memory:{...e,declaredLostAt:i},orders:[],needs:Tg,why:"the master's node is lost",log:[g("node-lost",{master:n,
+    silentMs:Math.round(r),attempts:d.length})],again:Ss};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<Ss)return{...h(e,u),again:Ss-
     (i-p)};let f=s(),m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,
-    again:ys}}var Ig={sentinels:50,own:50};function ma({declaredLostAt:t}){return t!==void 0}var Tg=1e4,mO=500;function _g(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(Ng,"no server");let a=xl(t,e),d=E(t),c=n!==void 0&&d?.role===
+    again:Ss}}var Tg={sentinels:50,own:50};function ma({declaredLostAt:t}){return t!==void 0}var _g=1e4,mO=500;function Ng(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(Cg,"no server");let a=xl(t,e),d=E(t),c=n!==void 0&&d?.role===
     "master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=mO||!c&&a.pausedAt!==void 0;
     if(!d||a.pending||!u)return{...h(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"unpaus\
-    e",number:p}]};let m=Math.max(Tg,o.grace-Tg),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pause",ms:m,drains:y,number:p}];return a.mayBePaused&&
-    S.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:S,again:100}}var Ng={mayBePaused:!1};function xl({results:t,now:e},n){let{pending:r}=n,
-    s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:Ng}var hO=5,yO=2e4,gO=6e5;function Cg(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<gO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!Rn(n))return h(
+    e",number:p}]};let m=Math.max(_g,o.grace-_g),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,S=[{do:"pause",ms:m,drains:y,number:p}];return a.mayBePaused&&
+    S.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:S,again:100}}var Cg={mayBePaused:!1};function xl({results:t,now:e},n){let{pending:r}=n,
+    s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:Cg}var hO=5,yO=2e4,gO=6e5;function Lg(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<gO?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!Rn(n))return h(
     {askedAt:o},"nothing to move");let i=N(t);if(i.some(({hasLeftSlowDisk:u})=>u))return h({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
     disk?.latencyMs??0)/hO,d=i.filter(u=>u.hasCaughtUp&&u.canServe&&u.disk&&u.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
     disk");let{since:c=s}=e,l=d.filter(u=>!se(u)).map(({ordinal:u})=>u);return s-c<yO||l.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:l.sort((u,p)=>u-
-    p),askedAt:s},"moving to a faster disk")}var Lg="/switchover";var Ol=3e3,Fg=100,SO=1e3,vO=5e3,wO=150,bO=15e3,RO=3,EO=38e3,AO=4;function jg(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
+    p),askedAt:s},"moving to a faster disk")}var Dg="/switchover";var Ol=3e3,jg=100,SO=1e3,vO=5e3,wO=150,bO=15e3,RO=3,EO=38e3,AO=4;function $g(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
     "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.isWritable&&x(t),f=(w,A)=>{let b=u?.term.
-    epoch??0,R=w==="slow-disk"?n.fasterReplicas:void 0;return Dg(t,d,{cause:w,request:A,candidates:R,phase:"preflight",since:i,epoch:b,elections:0},n)};if(r&&r.id!==
-    c?.request?.id&&!l?.some(({id:w})=>w===r.id)){let w=kO(t,d,r,p);return w===void 0?f("requested",r):kl(d,{id:r.id,outcome:"refused",reason:w})}if(c)return Dg(t,d,
+    epoch??0,R=w==="slow-disk"?n.fasterReplicas:void 0;return Fg(t,d,{cause:w,request:A,candidates:R,phase:"preflight",since:i,epoch:b,elections:0},n)};if(r&&r.id!==
+    c?.request?.id&&!l?.some(({id:w})=>w===r.id)){let w=kO(t,d,r,p);return w===void 0?f("requested",r):kl(d,{id:r.id,outcome:"refused",reason:w})}if(c)return Fg(t,d,
     c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):xO(t,d,n,i-s);if(!p||d.stopping)return h(d,"no switchover");if(n.fasterReplicas)return f("slow-disk");
     if(!t.plan.isDurable)return h(d,"no switchover");let y=u.server==="running"&&oa(t,u.term.epoch)?d.downSince??i:void 0,S=OO(t,u,y);return S?f(S):h(y===d.downSince?
     d:{...d,downSince:y},"no switchover")}function xO(t,e,{own:n,cannotSync:r},s){return(!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="running")&&s<Ol?
-    yt(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-EO&&MO(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:Bg(t,h(e,"not master"),
+    yt(e,"waiting for the election",{}):n&&!r&&s<t.plan.grace-EO&&MO(t,n)?{...h(e,"the master needs this replica to accept writes"),again:200}:Hg(t,h(e,"not master"),
     n)}function MO(t,e){let{servers:n,minReplicas:r}=t.plan,s=N(t),o=n.length-1>r,i=s.some(({isLeading:c,canServe:l})=>c&&l),a=s.filter(c=>c.hasCaughtUp&&(c.canServe||
     c.ordinal<e.ordinal));return e.server==="running"&&o&&i&&x(t)&&a.length<r}function OO(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;if(i&&N(t).some(
     a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=_(a,s-j);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&d.epoch>=e.term.
-    epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function $g({current:t},e){if(!(!t||t.phase==="preflight"||e.ballot.epoch!==
+    epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function Wg({current:t},e){if(!(!t||t.phase==="preflight"||e.ballot.epoch!==
     t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function ha({current:t,stopping:e}){return t?.pausedAt!==void 0||e!==
     void 0}function kO({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i){return n!==void 0?"the pod is stopping, which already triggers a switchover":r.current?
     "another switchover is in progress":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`there is no server ${s}`:s===t.ordinal?`server ${s} can\
-    not switch over to itself`:i?void 0:"this server is no longer the master"}function Dg(t,e,n,{own:r,hasVotes:s,pausedAt:o,lag:i}){let{now:a,realNow:d}=t,c={...e,
+    not switch over to itself`:i?void 0:"this server is no longer the master"}function Fg(t,e,n,{own:r,hasVotes:s,pausedAt:o,lag:i}){let{now:a,realNow:d}=t,c={...e,
     current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return TO(t,c,r);if(!r?.isLeading)return ht(t,c,"the server has exited");let l=N(t);return l.length>0&&
     l.every(({isStopping:u})=>u)?ht(t,c,"all replicas are stopping"):n.phase==="preflight"?PO(t,c,i):n.phase==="catch-up"?IO(t,c,o):n.phase==="votes"&&s?yt({...c,current:{
     ...n,phase:"catch-up",since:a,pausedAt:d}},"pausing writes",{}):a-n.since<Ol?yt(c,"starting the election",{}):ht(t,c,"too few Sentinels or agents are reachable \
     for an election")}function PO(t,e,n){let{now:r,plan:s}=t,{current:o}=e,{since:i,request:a,cause:d}=o,c=y=>r-i<Ol?yt(e,y,{own:20,servers:20,sentinels:20}):ht(t,e,
     y),l=$(t),u=P(l,i);if(!l||!u)return c("the master does not reply");if(a&&o.elections===0){let y=D(t,i);if(y.answered<T(s.sentinels.length))return c("too few Sen\
     tinels reply to form a majority");if(y.master!==s.me||y.epoch!==a.epoch)return ht(t,e,"a failover or another switchover has started since the request was made")}
-    let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&l.infoAt-S.caughtUpAt<=Fg),f=Wg(t,o).map(y=>Ug(t,y,u,i,()=>p(y)));return f.includes(void 0)?{...yt(
+    let p=y=>d==="pod-stopping"||n.replicas.some(S=>S.ordinal===y&&l.infoAt-S.caughtUpAt<=jg),f=Ug(t,o).map(y=>Bg(t,y,u,i,()=>p(y)));return f.includes(void 0)?{...yt(
     {...e,current:{...o,phase:"votes",since:r}},"starting the election",{}),log:[g("switchover-started",{from:s.me,reason:d})]}:c(f.join(", and ")||"there is no rep\
-    lica")}function Wg(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{servers:r,ordinal:s}=t.plan,o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=L(
-    t,a);return d?.skipped?2:d&&(se(d)||Rn(d)||d.disk?.isFull)?1:0};return o.toSorted((a,d)=>i(a)-i(d))}function Ug(t,e,n,r,s=o=>o.offset>=n.offset){let o=`server ${e}`,
+    lica")}function Ug(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{servers:r,ordinal:s}=t.plan,o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=L(
+    t,a);return d?.skipped?2:d&&(se(d)||Rn(d)||d.disk?.isFull)?1:0};return o.toSorted((a,d)=>i(a)-i(d))}function Bg(t,e,n,r,s=o=>o.offset>=n.offset){let o=`server ${e}`,
     i=t.servers.get(t.plan.servers[e]),a=P(i,r);if(!a||rt(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} is loading data`;if(a.replicationId!==n.
     replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=L(t,e);if(!d)return`the agent of ${o} does not reply`;let c=N(t).some(l=>l.hasCaughtUp&&
-    l.canServe&&!se(l));return d.disk?.hasFailed||se(d)&&c?`the disk of ${o} has failed or stalls`:d.canServe?s(a)?void 0:`${o} is more than ${Fg} ms behind the mas\
+    l.canServe&&!se(l));return d.disk?.hasFailed||se(d)&&c?`the disk of ${o} has failed or stalls`:d.canServe?s(a)?void 0:`${o} is more than ${jg} ms behind the mas\
     ter`:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`}function IO(t,e,n){let{now:r}=t,{current:s}=e,o=n===void 0?void 0:P($(t),
-    n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Wg(t,s),c=d.find(p=>Ug(t,p,o,n)===void 0),l=d.find(p=>L(t,p)?.canServe&&L(t,p)?.hasCaughtUp),u=d.find(p=>p===
+    n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=Ug(t,s),c=d.find(p=>Bg(t,p,o,n)===void 0),l=d.find(p=>L(t,p)?.canServe&&L(t,p)?.hasCaughtUp),u=d.find(p=>p===
     c||p===l);if(c!==void 0&&(c===u||i>=wO))return yt({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",{})}let a=s.cause==="pod-stopp\
     ing"||n===void 0?vO:SO;return i<a?yt(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):ht(t,e,`the replica did not catch up within ${a/1e3}\
      s`)}function TO(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let w=i.elections+1;if(w>=RO)return ht(t,e,"this s\
@@ -1509,52 +1510,52 @@ data:
     return ht(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,lastMs:m};return{...f?kl(y,{id:f.id,outcome:"switched",master:d,
     writesPausedMs:m}):yt(y,"switched",{}),log:[g("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}function ht(t,{current:e,...n},r){let o=e.pausedAt!==void 0?
     "aborted":"refused";if(e.request)return kl(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...h(n,r),log:[g(`switchover-${o}`,{},r)]};
-    let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Bg(t,{...h(n,r),log:i})}function Bg(t,e,n){return{...e,memory:{...e.memory,
+    let i=[g("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Hg(t,{...h(n,r),log:i})}function Hg(t,e,n){return{...e,memory:{...e.memory,
     stopping:{run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:lm(t,n)}]}}function kl(t,e){let n=[e,...t.results??[]].slice(0,AO),r=e.outcome==="switched"?
-    []:[g(`switchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function yt(t,e,n){return{...h(t,e,n),again:20}}var _O=700;function Hg(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<Zr)return NO(t,r===e.offset?e:{...e,offset:r});
+    []:[g(`switchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function yt(t,e,n){return{...h(t,e,n),again:20}}var _O=700;function Vg(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<ts)return NO(t,r===e.offset?e:{...e,offset:r});
     let i=Math.max(e.behindUntil??n,n)-o,a=o<0?s.run:e.sentinelRun,d={...e,offset:r,step:{ms:o,at:n},behindUntil:i,sentinelRun:a};return{...h(d,"the clock has stepp\
     ed"),log:[g("clock-stepped",{aheadMs:o})],again:1}}function NO({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return h(n,"the clock is steady");
     let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=_O?{...h({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:h(
-    n,o)}function Vg({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var Pl=6e4,CO=1e4,LO=50;function Yg(t,e,n,r={}){let{plan:s,now:o}=t,i=$(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the server is no\
-    t listening");let a=DO(t,n,r);if(a!==void 0)return qg(t,e,{reason:a});if(o-(t.busySince??o)>=CO&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,scriptKilledAt:o},
+    n,o)}function qg({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var Pl=6e4,CO=1e4,LO=50;function Kg(t,e,n,r={}){let{plan:s,now:o}=t,i=$(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the server is no\
+    t listening");let a=DO(t,n,r);if(a!==void 0)return Gg(t,e,{reason:a});if(o-(t.busySince??o)>=CO&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,scriptKilledAt:o},
     "killing the script"),orders:[{do:"kill-script"}]};if(i.pendingSince===void 0)return h(e,"the server replies");let d=o-i.pendingSince,c=Math.max(Pl,r.isStopping?
-    s.grace:0);return d<c?{...h(e,"waiting for the server's reply"),again:LO}:qg(t,e,{silentMs:Math.round(d),limitMs:c,reason:"unresponsive"})}function DO(t,e,{own:n,
+    s.grace:0);return d<c?{...h(e,"waiting for the server's reply"),again:LO}:Gg(t,e,{silentMs:Math.round(d),limitMs:c,reason:"unresponsive"})}function DO(t,e,{own:n,
     isUnloaded:r,hasLostFile:s,needsRepair:o}){let{plan:i,server:a,busySince:d,divergedRun:c}=t;return n?.server==="recovering"?"record-lost":bt(t)?.isStaged?"recov\
     ering-from-a-copy":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:Qe(t)&&E(t)?.master===i.me?"full-sync-failed":c&&c===a.run&&E(t)?.linkUp?
-    "replica-was-writable":o?"commands-skipped":i.isDurable&&e&&d!==void 0&&!Pn(t)?"script-timeout":void 0}function qg({now:t},e,n){return e.killedAt!==void 0&&t-e.
-    killedAt<5e3?{...h(e,"the server was killed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}var Gg=8e3,
-    FO=20;function Kg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<
-    FO?i.everyMs:Gg};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentinel is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.
-    percent<Ds){let l={everyMs:Il,seenAt:n.at,normalSamples:a+1};return h(l,"CPU usage is normal",d)}if(!i.isBusy){let l={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return h(
-    l,"CPU usage is high; the Sentinel may be in a busy loop",d)}let c=Math.min(Gg,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconne\
-    ct-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Il=1e3;var jO=5e3,$O=6e4;function Xg(t,e){let{incarnation:n,now:r}=t,s=E(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(sr,"no active server");if(n.isSaving)return h(
+    "replica-was-writable":o?"commands-skipped":i.isDurable&&e&&d!==void 0&&!Pn(t)?"script-timeout":void 0}function Gg({now:t},e,n){return e.killedAt!==void 0&&t-e.
+    killedAt<5e3?{...h(e,"the server was killed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[g("server-killed",n)]}}var Yg=8e3,
+    FO=20;function Xg(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<
+    FO?i.everyMs:Yg};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentinel is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.
+    percent<js){let l={everyMs:Il,seenAt:n.at,normalSamples:a+1};return h(l,"CPU usage is normal",d)}if(!i.isBusy){let l={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return h(
+    l,"CPU usage is high; the Sentinel may be in a busy loop",d)}let c=Math.min(Yg,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconne\
+    ct-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[g("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Il=1e3;var jO=5e3,$O=6e4;function zg(t,e){let{incarnation:n,now:r}=t,s=E(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(ir,"no active server");if(n.isSaving)return h(
     e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return V(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return h(
-    sr,"the master has an ID for its data set");let c=e.askingSince??r,l=Ge(t).map(i).find(Boolean),u=Ge(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<jO?h({askingSince:c},
-    "asking",we):{...B({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:sr}}if(!s.linkUp)return h(sr,"no link to a master");let{checked:a}=e;if(a?.master===
-    s.master&&r-a.at<$O)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(sr,"querying the master",we);if(d!==o.id){let c=n.peers.
-    get(s.master)?.record,l=c?.phase==="active"?pt([o,c]):o.writer;return{...B({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:sr}}return h({checked:{master:s.
-    master,at:r}},"the ID of the data set is current")}var sr={};var WO="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
-    er site is gone for good",UO="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function zg(t){
-    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!x(t)?!0:Y(t).some(({ballot:o})=>!o.isWritable)}function Jg(t){
+    ir,"the master has an ID for its data set");let c=e.askingSince??r,l=Ge(t).map(i).find(Boolean),u=Ge(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<jO?h({askingSince:c},
+    "asking",we):{...B({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:ir}}if(!s.linkUp)return h(ir,"no link to a master");let{checked:a}=e;if(a?.master===
+    s.master&&r-a.at<$O)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(ir,"querying the master",we);if(d!==o.id){let c=n.peers.
+    get(s.master)?.record,l=c?.phase==="active"?pt([o,c]):o.writer;return{...B({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:ir}}return h({checked:{master:s.
+    master,at:r}},"the ID of the data set is current")}var ir={};var WO="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
+    er site is gone for good",UO="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function Jg(t){
+    let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!x(t)?!0:Y(t).some(({ballot:o})=>!o.isWritable)}function Qg(t){
     let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",we);if(!e||e.phase==="new"||n)return r;let s=BO(t,e),o=pt([e,...s]);if(!o||o===e.
     writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===Xt(e)||a&&V(d)?{...B({...e,writer:o},i),log:[]}:a?B(hl(t,e,d),i):
     B(Tl(e,o),i)}function BO(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
-    d=s?.term.master??-1,l=Y(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Qg(t){
+    d=s?.term.master??-1,l=Y(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function Zg(t){
     let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!HO(t,a.record)),s=pt([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Xt(a)||s.role==="active"&&(a.writer?.
     term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function HO({plan:t,epochRecord:e,isSavingRecord:n},r){
-    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function Zg(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
+    return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function eS(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
     !wn(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,WO),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
-    if(!(o>=r.since)&&!Ge(t).some(i=>P(t.servers.get(i),s-j)))return{...h(e,UO,{servers:200}),again:100}}function eS(t){return t.order==="writer"||t.order==="allow-\
-    start"}function tS(t,e){return!(e.order==="writer"&&!wn(e.writer))&&!t.observed.incarnation.isSite?U(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
+    if(!(o>=r.since)&&!Ge(t).some(i=>P(t.servers.get(i),s-j)))return{...h(e,UO,{servers:200}),again:100}}function tS(t){return t.order==="writer"||t.order==="allow-\
+    start"}function nS(t,e){return!(e.order==="writer"&&!wn(e.writer))&&!t.observed.incarnation.isSite?U(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
     ter"?VO(t,e):U(e)}function VO(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(wm(s,r.writer))return U(e);if(!bm(s,r.writer))return U(e,"The role of t\
-    he topology was changed by another request.");if(V(r)&&o!=="fenced")return U(e,Qo);let i=d=>({...B(d,`role-${o}`),memory:{}});if(r.phase==="active")return o==="\
+    he topology was changed by another request.");if(V(r)&&o!=="fenced")return U(e,ei);let i=d=>({...B(d,`role-${o}`),memory:{}});if(r.phase==="active")return o==="\
     standby"?U(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:Tl(r,s));let a=wn(s)?n.isHead:o!=="active";return r.phase!=="re\
-    ceiving"||!a?U(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?qO(t,e)??i({...gs(n,r),writer:s}):r.load?.replaces?i(Tl(
+    ceiving"||!a?U(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?qO(t,e)??i({...vs(n,r),writer:s}):r.load?.replaces?i(Tl(
     r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function qO(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=P($(n),r.command?.sentAt??
     s);if(!(i?.master===o&&!i.loading))return r.command?mt(r,"detaching from the bridge"):!i||i.loading?et(t,e,"The head is not running, or is loading its data."):An(
     t,a=>({do:"set-feeder",number:a}))}function Tl({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
-    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function gs({epochRecord:t},e){let n=e.writer&&Rm(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
-    epoch,writer:n}}var GO=4e3,sS="The head has no link to the feeder (the process that imports data).";function oS(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function vs({epochRecord:t},e){let n=e.writer&&Rm(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
+    epoch,writer:n}}var GO=4e3,oS="The head has no link to the feeder (the process that imports data).";function iS(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
     return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=GO;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
     i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?U(i):{...h({},"promoting",{nearest:10}),
     again:100}}if(i.order==="restore"&&V(s)&&i.id===s.load?.replaces?.id)return U(i);if(!t.isHead&&xn(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
@@ -1565,31 +1566,31 @@ data:
      accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>Xt(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
     import would replace.`;let{writer:s}=e,o=wn(s)?s:void 0,{servers:i}=t.plan,a=pa(t).filter(c=>i.includes(c));if(!(V(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
     "complete"&&a.length>i.length/2)return"Most servers do not reply, so the topology may already have been promoted.";if(V(e))return n.order==="attach"&&!n.discard?
-    Qo:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
+    ei:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
     ndby, and only the other site's data set.";if(n.order==="promote"&&Ac(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${Ac(s)}.`}function XO(t,e){
-    if(eS(e))return tS(t,e);switch(e.order){case"attach":return zO(t,e);case"record":return JO(t,e);case"promote":return QO(t,e);case"restore":return pg(t,e);case"r\
-    eplace":return Sg(t,e)}}function zO(t,e){let{record:n}=t;if(wn(n.writer)&&!V(n))return nS(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
+    if(tS(e))return nS(t,e);switch(e.order){case"attach":return zO(t,e);case"record":return JO(t,e);case"promote":return QO(t,e);case"restore":return fg(t,e);case"r\
+    eplace":return vg(t,e)}}function zO(t,e){let{record:n}=t;if(wn(n.writer)&&!V(n))return rS(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
     if(o.source!==r)return U(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
-    state!=="loading"||o.source!==r)return cS(n,{source:r,state:"loading"});return iS(t,e)??nS(t,e)}function iS(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
+    state!=="loading"||o.source!==r)return lS(n,{source:r,state:"loading"});return aS(t,e)??rS(t,e)}function aS(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
     state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=Ge(n).filter(u=>!o.has(u)),a=P($(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
     a.replicas.some(p=>p.address===u),c=Ge(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!V(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
-    indexOf(c);return et(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function nS(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
+    indexOf(c);return et(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function rS(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
     command){let d=P($(n),t.receivedAt);return!d||d.loading?et(t,e,"The head is not running, or is loading its files."):An(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
     number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?U(e,"The head did not accept REPLICAOF."):i==="done"&&Kt(n,P($(n),r.command.sentAt))?
-    U(e):mt(r,"attaching")}function JO(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(dS(r,e.load))===JSON.stringify(r))return iS(t,e)??U(e);if(e.load.
-    state==="complete"&&r.load?.state!=="complete"){let o=P($(n),s);if(!o||!_l(o))return et(t,e,sS)}return cS(r,e.load)}function QO(t,e){let{observed:n,record:r,memory:s,
-    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let l=P($(n),o),u=l&&_l(l)?rS(n,l,e.offset,o):sS;if(u)return et(
+    U(e):mt(r,"attaching")}function JO(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(cS(r,e.load))===JSON.stringify(r))return aS(t,e)??U(e);if(e.load.
+    state==="complete"&&r.load?.state!=="complete"){let o=P($(n),s);if(!o||!_l(o))return et(t,e,oS)}return lS(r,e.load)}function QO(t,e){let{observed:n,record:r,memory:s,
+    receivedAt:o}=t;if(r.load?.state!=="complete")return U(e,"The load is not complete.");if(!s.command){let l=P($(n),o),u=l&&_l(l)?sS(n,l,e.offset,o):oS;if(u)return et(
     t,e,u);let p=fa(l?.keys??0,wl(r));return p?U(e,p):An(t,f=>({do:"set-feeder",number:f}))}let i=P($(n),s.command.sentAt);if(!i||Kt(n,i))return mt(s,"detaching fro\
-    m the feeder");let a=rS(n,i,e.offset,o);if(a)return U(e,a);let d=hg(n,r.load,aS(n,i,e.offset,o)),c=gs(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
-    eder-request"),memory:s}}function rS(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=aS(t,e,n,
-    r),[a]=i;if(!(a===void 0||V(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function aS(t,e,n,r){return Ge(t).filter(
+    m the feeder");let a=sS(n,i,e.offset,o);if(a)return U(e,a);let d=yg(n,r.load,dS(n,i,e.offset,o)),c=vs(n,{...r,load:d,promotedOffset:e.offset});return{...B(c,"fe\
+    eder-request"),memory:s}}function sS(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=dS(t,e,n,
+    r),[a]=i;if(!(a===void 0||V(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function dS(t,e,n,r){return Ge(t).filter(
     o=>{let i=P(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!_l(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function _l({
-    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function dS(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function cS(t,e){let n=[g("load",{state:e.state,
-    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:dS(t,e)}],needs:{},why:"saving",log:n}}var ZO=3e4;function lS(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=zg(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",fg(c));let l=Qg(mg(c)),u=()=>r.hasOrdered("save-incarnation")?ek(l):l;r.hasOrdered("save-\
-    incarnation")||r.add("leader-record",ug(c)),a&&r.add("writer",Jg(u())),o?.phase==="promoting"?r.add("promotion",rk(u(),o)):o?.phase!=="active"&&r.add("phase",dg(
-    u()));let p=r.add("feeder-order",oS(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",sk(u(),o)),{feederOrder:p,
-    feederLostAt:r.add("feeder",tk(l,e.feederLostAt))})}function uS(t){let{incarnation:e}=t;return!e||!yl({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
+    linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function cS(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function lS(t,e){let n=[g("load",{state:e.state,
+    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:cS(t,e)}],needs:{},why:"saving",log:n}}var ZO=3e4;function uS(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=Jg(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",mg(c));let l=Zg(hg(c)),u=()=>r.hasOrdered("save-incarnation")?ek(l):l;r.hasOrdered("save-\
+    incarnation")||r.add("leader-record",pg(c)),a&&r.add("writer",Qg(u())),o?.phase==="promoting"?r.add("promotion",rk(u(),o)):o?.phase!=="active"&&r.add("phase",cg(
+    u()));let p=r.add("feeder-order",iS(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",sk(u(),o)),{feederOrder:p,
+    feederLostAt:r.add("feeder",tk(l,e.feederLostAt))})}function pS(t){let{incarnation:e}=t;return!e||!yl({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
     gl(t)}function ek(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function tk(t,e=t.now){let n=E(t);if(!t.isHead||!Kt(t,n)||n?.linkUp||n?.syncing||t.
     incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<ZO)return h(e,"waiting for the feeder");let r=[g("follow",{master:t.plan.me,reason:"feeder-l\
     ost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var nk=500;function rk(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"wa\
@@ -1599,73 +1600,73 @@ data:
     on-superseded")}function sk(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return h(void 0,"not ordered");let s=P($(t),r-nk),o={...h(
     void 0,"promoting",{own:20}),again:20};if(N(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)return{...o,orders:[{do:"forget-promote"}],log:[g("order-refused",
     {order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (the process that imports data).")]};if(!t.isHead||!s||s.loading)return o;
-    if(Kt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,isPending:void 0};return B(gs(t,{...e,writer:i}),"manual-promot\
+    if(Kt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,isPending:void 0};return B(vs(t,{...e,writer:i}),"manual-promot\
     ion")}function Nl(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;let s=r?.term??Y(t).find(({isLeading:i})=>i)?.term,o=C(t,s?.
-    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var ok=100,mS=200,pS=50,ik=1e4,ak=2,dk=.7,fS=2500;function hS(t,e,n,r=!1){let s=E(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
-    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:mS})}return s.role==="master"?ck(t,e,s,n):pk(t,e,s,r&&!t.plan.isDurable)}function ck(t,{
-    maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=yS(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
+    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var ok=100,hS=200,fS=50,ik=1e4,ak=2,dk=.7,mS=2500;function yS(t,e,n,r=!1){let s=E(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
+    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:hS})}return s.role==="master"?ck(t,e,s,n):pk(t,e,s,r&&!t.plan.isDurable)}function ck(t,{
+    maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=gS(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(g("prio\
     rity",{value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master",l=!1;if(t.plan.persistent&&s!==void 0){let m=s,
-    y=d&&De(t)-d.at>=1e3*dk,S=r.replicas.filter(({online:k})=>k).map(({address:k})=>k),w=N(t).flatMap(({aofId:k})=>k??[]),A=[Ao(t),...w,...S],b=d?.files.length!==A.
+    y=d&&De(t)-d.at>=1e3*dk,S=r.replicas.filter(({online:k})=>k).map(({address:k})=>k),w=N(t).flatMap(({aofId:k})=>k??[]),A=[Mo(t),...w,...S],b=d?.files.length!==A.
     length||A.some(k=>!d?.files.includes(k)),R=d&&t.now-d.at>=ik,O=!d||d.epoch!==m||b||y&&r.changes!==d.changes||R,X=d?.epoch!==m||r.offset>d.offset;O&&X&&S.length>=
     t.plan.minReplicas?(i.push({do:"mark",epoch:m,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:m,offset:r.offset,changes:r.changes+ak,files:A,at:t.now},c=
     "master, position mark written"):l=w.some(k=>!d?.files.includes(k))}let u={maintenance:{role:"master",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
-    p=uk(t)?pS:1e3,f=l||d?.epoch!==s&&lk(t,s)?pS:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function lk(t,e){let{persistent:n,minReplicas:r}=t.
+    p=uk(t)?fS:1e3,f=l||d?.epoch!==s&&lk(t,s)?fS:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function lk(t,e){let{persistent:n,minReplicas:r}=t.
     plan;return!n||e===void 0?!1:N(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function uk({now:t,plan:e,sentinels:n}){let r=_(n.get(e.nearest),
-    t-fS);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=_(s,t-fS);return o!==void 0&&o.epoch<r.epoch})}function pk(t,{maintenance:e,saved:n},r,s){let o=[],
-    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:mS,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!tn(r,t.plan.me),p=Gr(t,n.restart)&&!l?
-    {...r,isOnDisk:!0}:r,{orders:f,holds:m}=yS(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&De(t)-(c??-1/0)>=
+    t-mS);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=_(s,t-mS);return o!==void 0&&o.epoch<r.epoch})}function pk(t,{maintenance:e,saved:n},r,s){let o=[],
+    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:hS,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!tn(r,t.plan.me),p=Kr(t,n.restart)&&!l?
+    {...r,isOnDisk:!0}:r,{orders:f,holds:m}=gS(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&De(t)-(c??-1/0)>=
     1e3/2){let[w,A]=s?[0,"lagging"]:[ok,"in-sync"];f.push({do:"set-priority",value:w}),o.push(g("priority",{value:w,reason:A})),c=t.now}return{memory:{maintenance:{
-    role:"replica",file:m,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function yS({
+    role:"replica",file:m,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function gS({
     persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"\
     set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:[
-    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var fk=3,Cl=1200,mk=4e3,hk=6e4,yk=h({},"no sync is failing");function gS(t,e,n){let{now:r,plan:s}=t,o=E(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
+    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var fk=3,Cl=1200,mk=4e3,hk=6e4,yk=h({},"no sync is failing");function SS(t,e,n){let{now:r,plan:s}=t,o=E(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
     o.linkUp||n.isLeading)return yk;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
     if(r<(d.heldUntil??r))return h(d,"waiting before the next full sync");if(o.master===s.me)return h({...d,heldUntil:void 0},"the server has no master");let{tryingSince:c=r,
     wasSyncing:l=!1}=d,u=l&&!o.syncing,p=(d.failures??0)+Number(u),f=a?!o.syncing&&(u||r-c>=Cl):u&&p>fk,m=P(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
     S=(m??0)-(y??0);if(!f&&S<=(d.delayMs?1:s.servers.length+1)){let w={...d,tryingSince:c,failures:p,syncsBefore:y,wasSyncing:o.syncing,heldUntil:void 0};return h(w,
     "trying to sync",r-c>=Cl?{servers:1e3}:void 0)}return gk(t,{...d,failures:p})}function gk({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(hk,
     n.delayMs?2*n.delayMs:mk),a=t+i+e.ordinal*Cl;return{...h({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[g("full-sync-dela\
-    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var SS=50,vS=500,Sk=3e3;function wS(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=C(t,n.master);if(c===void 0||d<r.epoch||o||
+    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var vS=50,wS=500,Sk=3e3;function bS(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=C(t,n.master);if(c===void 0||d<r.epoch||o||
     !n.isWritable||!x(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=Y(t).
-    filter(y=>y.term.epoch===d).length;if(!a.isDurable&&m<a.minReplicas&&i-u<SS)return{...h(l,"waiting for the replicas to join"),again:u+SS-i}}else{let m=(p??u)+vS,
+    filter(y=>y.term.epoch===d).length;if(!a.isDurable&&m<a.minReplicas&&i-u<vS)return{...h(l,"waiting for the replicas to join"),again:u+vS-i}}else{let m=(p??u)+wS,
     y=!1;for(let S of t.sentinels.values())y||=(_(S,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"ann\
-    ouncing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function bS(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.isDurable||n.master===
-    s.ordinal)return Ll;if(E(t)?.role!=="master"){for(let y of i.values())if(_(y,o-vS)?.failoverInProgress)return{...Ll,needs:{own:50}};return Ll}let{since:a,number:d}=e,
+    ouncing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function RS(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.isDurable||n.master===
+    s.ordinal)return Ll;if(E(t)?.role!=="master"){for(let y of i.values())if(_(y,o-wS)?.failoverInProgress)return{...Ll,needs:{own:50}};return Ll}let{since:a,number:d}=e,
     c={allReplicas:100};if(a===void 0){let y={since:o,number:r()};return{...h(y,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:y.number}]}}if(d===
     void 0||o-a>Sk)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:S})=>l.filter(w=>w.leader===
     y&&w.epoch===S).length>=T(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
     me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=u;return{...h({since:a},"announced the promotion",{sentinels:0}),
     orders:[{do:"announce",master:s.me,epoch:m}],log:[g("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:C(t,n.master)})]}}var Ll=h({},"no promotion by a Sen\
-    tinel");var ya=2e9;function Ss({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function RS(t){let{incarnation:e,plan:n,sentinel:r,
-    sentinels:s}=t;if(!Ss(t)&&e?.record?.phase!=="promoting")return!1;let o=_(s.get(n.nearest),r.since);return o===void 0||o.downAfter===ya}function ga(t){if(!Ss(t))
+    tinel");var ya=2e9;function ws({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function ES(t){let{incarnation:e,plan:n,sentinel:r,
+    sentinels:s}=t;if(!ws(t)&&e?.record?.phase!=="promoting")return!1;let o=_(s.get(n.nearest),r.since);return o===void 0||o.downAfter===ya}function ga(t){if(!ws(t))
     return!1;let{now:e,plan:n,sentinel:r,sentinels:s}=t,o=e-j;return n.hasSentinel&&r.state!=="absent"&&!_(s.get(n.nearest),o)||D(t,o).answered<T(n.sentinels.length)}
-    function ES(t,{downAfter:e}){return t.downAfter===ya&&t.monitorsReplica===!0&&t.heardMs<e}var AS=6e4,vk=400,wk=1e3,bk=500;function xS({isDurable:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-wk,Math.floor(r/2))}function MS(t,e,n){let{plan:r,
-    now:s,sentinel:o}=t,i=t.sentinels.get(r.nearest),a=_(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(ES(a,r)&&
+    function AS(t,{downAfter:e}){return t.downAfter===ya&&t.monitorsReplica===!0&&t.heardMs<e}var xS=6e4,vk=400,wk=1e3,bk=500;function MS({isDurable:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-wk,Math.floor(r/2))}function OS(t,e,n){let{plan:r,
+    now:s,sentinel:o}=t,i=t.sentinels.get(r.nearest),a=_(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(AS(a,r)&&
     !n.isNodeLost)return{...h(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=Rk(t,e.busyAt,n,a.master,i.viewAt-
-    a.heardMs),l=n.isPatient||d!==void 0?AS:r.downAfter,u=n.isNodeLost?vk:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is se\
+    a.heardMs),l=n.isPatient||d!==void 0?xS:r.downAfter,u=n.isNodeLost?vk:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is se\
     t");let{orderedAt:f=-1/0}=e,m=p&&e.isConfirmed||a.downAfter===u&&i.viewAt>=f,y=!m&&(!p||i.viewAt>=f&&s-f>=bk);return{memory:{ms:u,run:o.run,isConfirmed:m,busyAt:d,
     orderedAt:y?s:f},orders:y?[{do:"set-down-after",ms:u}]:[],needs:{nearest:200},why:`setting down-after to ${u} ms`,log:c}}function Rk(t,e,{isMaster:n,own:r},s,o){
     let{now:i,plan:a,busySince:d}=t,c=d===void 0?"running":Pn(t)?"busy":"unresponsive",l=n?c:L(t,a.servers.indexOf(s))?.server,p=((n?r?.server:l)==="unresponsive"||
-    e!==void 0)&&ci(t,r);if(l==="busy"||p){let f=g("busy",{downAfterMs:AS,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===
+    e!==void 0)&&li(t,r);if(l==="busy"||p){let f=g("busy",{downAfterMs:xS,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===
     void 0?{}:l!=="running"?{log:[g("busy-timeout")]}:o<=e?{busyAt:e}:{log:[g("down-after-restored",{reason:"master-replied"})]}}var Sa={"read-only":"useless","master-isolated":"useless",unresponsive:"useless","failover-stuck":"useless","monitor-removed":"useless","clock-stepped":"blind",
     "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},Ek=Object.keys(
-    Sa),Ak=3,xk=6e5,Mk=25e3,OS={sentinels:1e3},kS={sentinels:250,claims:250};function PS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
+    Sa),Ak=3,xk=6e5,Mk=25e3,kS={sentinels:1e3},PS={sentinels:250,claims:250};function IS(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
     return h(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=xk&&(i={...i,restarts:0}),
-    r-(i.killedAt??-1/0)<5e3)return h(i,"the local Sentinel was killed");let a=Ok(t,n);return a?Sa[a]==="useless"?Dl(t,i,a):i.restarts>=Ak?ws(i,`${a}: waiting until\
-     the local Sentinel has run for 10 min`):Sa[a]==="blind"&&kk(t)?Dl(t,i,a):Pk(t,i,a):ws({...i,missing:void 0},"the local Sentinel needs no restart")}function Ok({
+    r-(i.killedAt??-1/0)<5e3)return h(i,"the local Sentinel was killed");let a=Ok(t,n);return a?Sa[a]==="useless"?Dl(t,i,a):i.restarts>=Ak?Rs(i,`${a}: waiting until\
+     the local Sentinel has run for 10 min`):Sa[a]==="blind"&&kk(t)?Dl(t,i,a):Pk(t,i,a):Rs({...i,missing:void 0},"the local Sentinel needs no restart")}function Ok({
     restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return Ek.find(s=>n.includes(s)||r.some(
     o=>o.reason===s))}function kk({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&_(n.get(r),t-j)?.subjectivelyDown)}function Pk(t,e,n){let{now:r,
     plan:s}=t,o=Sa[n]!=="working",i=s.sentinels.filter(l=>!Ik(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
-    a.since>=Mk;return i.length>0&&!(o&&c)?ws(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,OS):!o&&!c?ws(d,`${n}: waiting until all Sentinels have been \
-    healthy for 25 s`,OS):Tk(t,d,n)}function Ik({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return vs(o,t)||o?.contact==="untrusted";let i=vs(o,t)?o?.view:void 0;
+    a.since>=Mk;return i.length>0&&!(o&&c)?Rs(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,kS):!o&&!c?Rs(d,`${n}: waiting until all Sentinels have been \
+    healthy for 25 s`,kS):Tk(t,d,n)}function Ik({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return bs(o,t)||o?.contact==="untrusted";let i=bs(o,t)?o?.view:void 0;
     return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function Tk(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
-    indexOf(s.nearest)).find(f=>{let m=o.get(f);return m?.contact==="untrusted"||vs(m,r)&&m?.claim?.isHeld});if(i)return ws(e,`${n}: the Sentinel at ${i} restarts f\
-    irst`,kS);let a=f=>h({...e,claim:f},`${n}: claiming the next restart`,kS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
-    get(s.nearest);if(vs(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:l=r}=d,u=f=>f.claim?.isHeld===!1&&f.
-    claim.at>l;return[...o.values()].every(f=>f===c||!vs(f,r)||u(f)&&f.viewAt>l)?Dl(t,e,n):a({...d,shownAt:l})}function vs(t,e){return t?.contact==="answered"&&!Z(t,
-    e)}function ws(t,e,n){return t.claim?{...h({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:h(t,e,n)}function Dl({now:t},e,n){let r=e.restarts+ +(e.
+    indexOf(s.nearest)).find(f=>{let m=o.get(f);return m?.contact==="untrusted"||bs(m,r)&&m?.claim?.isHeld});if(i)return Rs(e,`${n}: the Sentinel at ${i} restarts f\
+    irst`,PS);let a=f=>h({...e,claim:f},`${n}: claiming the next restart`,PS),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
+    get(s.nearest);if(bs(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:l=r}=d,u=f=>f.claim?.isHeld===!1&&f.
+    claim.at>l;return[...o.values()].every(f=>f===c||!bs(f,r)||u(f)&&f.viewAt>l)?Dl(t,e,n):a({...d,shownAt:l})}function bs(t,e){return t?.contact==="answered"&&!Z(t,
+    e)}function Rs(t,e,n){return t.claim?{...h({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:h(t,e,n)}function Dl({now:t},e,n){let r=e.restarts+ +(e.
     killedAt===void 0&&n!=="read-only");return{...h({...e,restarts:r,killedAt:t},`${n}: killing the local Sentinel`),orders:[{do:"end-sentinel",reason:n}],log:[g("s\
-    entinel-killed",{reason:n})]}}var _k=1e4,Nk=3e3;function IS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?NS(t,e):Ck(t,e):h(e,"no Sentinel in this pod")}function TS({
+    entinel-killed",{reason:n})]}}var _k=1e4,Nk=3e3;function TS(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?CS(t,e):Ck(t,e):h(e,"no Sentinel in this pod")}function _S({
     now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=Pl}function Ck(t,e){let{now:n,plan:r,sentinel:s,
     sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=_(i,Math.max(s.since,n-2500));if(s.state!=="running"||!a)return h(e,"the local Sentinel does not reply yet",{nearest:200});
     let d=!!(o.hadData||e.sentinel.hadDataRecorded),c=d?{nearest:e.saved.patient?300:1e3}:{nearest:300,replicas:1e3},l={sentinel:e.sentinel,saved:e.saved,why:"the l\
@@ -1677,10 +1678,10 @@ data:
     r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function Dk(t,e){let{masterRepliesSince:n,
     reconnectAfter:r=Nk}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(g("senti\
     nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function Fk({servers:t,now:e},n){let r=t.
-    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var jk=1e4,$k=500;function _S(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
-    return Ss(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?NS(t,e):h(e,"a cutover is pending"),needs:ga(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
-    h(e,"no Sentinel runs while the topology is read-only")}function NS(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
-    s>=t.sentinel.since&&n-s<5e3?{...h(e,"start requested"),again:100}:r.master!==void 0?CS(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
+    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var jk=1e4,$k=500;function NS(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
+    return ws(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?CS(t,e):h(e,"a cutover is pending"),needs:ga(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
+    h(e,"no Sentinel runs while the topology is read-only")}function CS(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
+    s>=t.sentinel.since&&n-s<5e3?{...h(e,"start requested"),again:100}:r.master!==void 0?LS(t,e,r.master,r,[g("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
     Wk(t,va(e,{adoptingSince:o,startedAt:void 0}),o)}function Wk(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=Vk(t,i?
     a:o??n);if(d.asking!==void 0)return i?Fl(e):jl(e,`querying ${d.asking}`,{sentinels:200});let c=D(t,i?a:o??a,s.nearest),l=c.answered===0?Bk(d):void 0;if(l!==void 0)
     return jl(e,l,{sentinels:500});let u=Uk(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.isDurable&&(p||d.someUnreached);if(f&&i)return Fl(va(e,
@@ -1688,16 +1689,16 @@ data:
     art-delayed",{seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return Hk(t,va(e,qk),u,c.answered)}function Uk(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.
     epoch??0)?{master:e,epoch:n}:t}function Bk({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Senti\
     nels do not accept each other's certificates":void 0}function Hk(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.
-    max(i,s.leaderEpoch),currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return CS(t,e,n?.master??
+    max(i,s.leaderEpoch),currentEpoch:Math.max(i,s.currentEpoch)},d=n?[g("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return LS(t,e,n?.master??
     o.servers[0],a,d)}function va(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function jl(t,e,n){return{...h(t,e,n),again:100}}function Fl(t){return jl(t,"delay\
     ing the start, so that this Sentinel cannot vote twice in one election",{sentinels:$k})}function Vk(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};
     for(let r of t.plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=_(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(Z(
     s,t.now))n.someUnreached=!0;else if(rt(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
-    sed"||s.askedAt<e)return{...n,asking:r}}return n}var qk={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function CS(t,e,n,r,s){let o=t.sentinelState.
-    hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r,d=Ss(t)&&{downAfter:ya};return{memory:{sentinel:{...e.sentinel,startedAt:t.
+    sed"||s.askedAt<e)return{...n,asking:r}}return n}var qk={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function LS(t,e,n,r,s){let o=t.sentinelState.
+    hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r,d=ws(t)&&{downAfter:ya};return{memory:{sentinel:{...e.sentinel,startedAt:t.
     now,graceSince:void 0},saved:{...e.saved,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i,...d}],needs:{},why:"star\
-    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var Gk=4e3;function LS({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.isDurable||!t.hasSentinel||!o?.isLeading)return;let i=_(r.get(t.nearest),Math.max(n.since,
-    e-j));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function DS({now:t},e){return e!==void 0&&t-e>=Gk}var Yk=1e3,wa=3e4,Kk=8,ba=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=Xk();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
+    ting the local Sentinel",log:[...s,g("start-sentinel",{master:n,epoch:o})],again:100}}var Gk=4e3;function DS({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.isDurable||!t.hasSentinel||!o?.isLeading)return;let i=_(r.get(t.nearest),Math.max(n.since,
+    e-j));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function FS({now:t},e){return e!==void 0&&t-e>=Gk}var Yk=1e3,wa=3e4,Kk=8,ba=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=Xk();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
     for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.needs[o];i!==void 0&&
     (a===void 0||i<a)&&(this.needs[o]=i)}return this.why.set(e,n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.again),n.memory}hasOrdered(e){return this.
     orders.some(n=>n.do===e)}reasonOf(e){return this.why.get(e)}logWaiting(e,n,r){if(r===void 0)return n.reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,
@@ -1708,68 +1709,68 @@ data:
     heartbeat:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function $l(t={}){return{saved:{seenAsMaster:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:Ke,role:{}},failover:{},switchover:{},announcement:{},sentinelPromotion:{},
     start:{},maintenance:{},lag:aa,failoverReadiness:{},pause:{mayBePaused:t.paused??!1},nodeLoss:{},clientRedirect:{},hang:{},disk:{samples:[]},slowMaster:{},suspicion:void 0,
     rejections:{rejectedAt:t.hasSkipped?0:void 0},syncBackoff:{},clockStep:{},sentinel:{hadDataRecorded:!1},sentinelRestart:{restarts:0},downAfter:{},busyLoop:{everyMs:Il,
-    seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function FS(t,e){let n=new ba(e.numbers),r={...e};r.receiving=lS(t,r.receiving,r.member.report,n);let s=uS(t);if(!s){t.plan.hasServer&&(zk(t,r,n),Jk(t,r,n),Zk(t,
-    r,n),e0(t,r,n)),n0(t,r,n);let i=PS(t,r.sentinelRestart,r0(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",Hg(t,r.clockStep));
-    let o=s?n.reasonOf("phase"):s0(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function zk(t,e,n){e.lag=n.add("lag",By(t,
+    seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function jS(t,e){let n=new ba(e.numbers),r={...e};r.receiving=uS(t,r.receiving,r.member.report,n);let s=pS(t);if(!s){t.plan.hasServer&&(zk(t,r,n),Jk(t,r,n),Zk(t,
+    r,n),e0(t,r,n)),n0(t,r,n);let i=IS(t,r.sentinelRestart,r0(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",Vg(t,r.clockStep));
+    let o=s?n.reasonOf("phase"):s0(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function zk(t,e,n){e.lag=n.add("lag",Hy(t,
     e.lag));let r=Jm(t,e.rejections,e.member.report,e.lag);e.rejections=n.add("rejected-commands",r);let s=e.rejections.rejectedAt!==void 0||void 0;s!==e.saved.hasSkipped&&
-    (e.saved={...e.saved,hasSkipped:s});let o=ag(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",o)}function Jk(t,e,n){let{report:r}=e.member;
-    e.disk=n.add("disk",Ym(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",Cg(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",Fy(t,e.suspicion,r)),e.syncBackoff=
-    n.add("sync-backoff",gS(t,e.syncBackoff,r))}function Qk(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
+    (e.saved={...e.saved,hasSkipped:s});let o=dg(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",o)}function Jk(t,e,n){let{report:r}=e.member;
+    e.disk=n.add("disk",Ym(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",Lg(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",jy(t,e.suspicion,r)),e.syncBackoff=
+    n.add("sync-backoff",SS(t,e.syncBackoff,r))}function Qk(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
     n.epoch,...Zm(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function Zk(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=xl(t,e.pause);let{pausedAt:o}=e.
-    pause;e.nodeLoss=n.add("node-loss",Pg(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,hasVotes:i,cannotSync:e.syncBackoff.delayMs!==void 0,
-    fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",jg(t,e.switchover,a));let d=xg(t,e.member);if(d&&s){let w={member:d,
-    own:s,switchover:$g(e.switchover,s),isNodeLost:ma(e.nodeLoss)},{failover:A,ballot:b,choice:R}=n.add("failover",eg(t,e.failover,w,n));e.failover=A,(b||R)&&(d={...d,
-    ballot:b??d.ballot,choice:R})}let c=e.switchover.stopping!==void 0,l=t.stopRequestedAt!==void 0||c,u=Gr(t,e.saved.restart),p=qo(t,e.saved.restart),f=Vy(t,e.lag,
-    s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=Mg(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,isUnloaded:u,hasLostFile:p,replication:f,isSyncHeld:m,skipsRejectedIn:e.
-    saved.skipsRejectedIn,health:Qk(t,e)},n),e.start=n.add("start",Zg(t,e.start)??cm(t,e.start,d));let{report:y}=e.member;if(!y)return;n.add("forced-promotion",Vf(t,
-    y)),e.announcement=n.add("announcement",wS(t,e.announcement,y));let S=bS(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sentinel-promotion",S)}function e0(t,e,n){
+    pause;e.nodeLoss=n.add("node-loss",Ig(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,hasVotes:i,cannotSync:e.syncBackoff.delayMs!==void 0,
+    fasterReplicas:e.slowMaster.successors,lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",$g(t,e.switchover,a));let d=Mg(t,e.member);if(d&&s){let w={member:d,
+    own:s,switchover:Wg(e.switchover,s),isNodeLost:ma(e.nodeLoss)},{failover:A,ballot:b,choice:R}=n.add("failover",tg(t,e.failover,w,n));e.failover=A,(b||R)&&(d={...d,
+    ballot:b??d.ballot,choice:R})}let c=e.switchover.stopping!==void 0,l=t.stopRequestedAt!==void 0||c,u=Kr(t,e.saved.restart),p=Yo(t,e.saved.restart),f=qy(t,e.lag,
+    s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=Og(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,isUnloaded:u,hasLostFile:p,replication:f,isSyncHeld:m,skipsRejectedIn:e.
+    saved.skipsRejectedIn,health:Qk(t,e)},n),e.start=n.add("start",eS(t,e.start)??cm(t,e.start,d));let{report:y}=e.member;if(!y)return;n.add("forced-promotion",Vf(t,
+    y)),e.announcement=n.add("announcement",bS(t,e.announcement,y));let S=RS(t,e.sentinelPromotion,y,r);e.sentinelPromotion=n.add("sentinel-promotion",S)}function e0(t,e,n){
     let{nextNumber:r}=n,{report:s}=e.member;if(n.hasOrdered("start-server")){let{substitute:p}=e.start;e.saved={...e.saved,seenAsMaster:!1,skipsRejectedIn:void 0,restart:p&&
     {substitute:p}}}let{role:o}=e.member.role;if(o){let p=o.kind==="follower"&&o.skipsRejected?o.epoch:void 0;p!==e.saved.skipsRejectedIn&&(e.saved={...e.saved,skipsRejectedIn:p})}
-    e.pause=n.add("pause",_g(t,e.pause,t0(e),r));let i=e.pause.mayBePaused;i!==e.saved.paused&&(e.saved={...e.saved,paused:i});let a=s?.isLeading&&!i?s.term.epoch:void 0,
-    d={maintenance:e.maintenance,saved:e.saved},c=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",hS(t,d,a,c)));let l=n.add("re\
-    start",um(t,e.saved.restart));l!==e.saved.restart&&(e.saved={...e.saved,restart:l});let u={own:s,isUnloaded:Gr(t,l),hasLostFile:qo(t,l),isStopping:e.switchover.
-    stopping!==void 0,needsRepair:eh(t,s)};e.hang=n.add("hang",Yg(t,e.hang,e.saved.seenAsMaster,u)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.add("incar\
-    nation-id",Xg(t,e.incarnationId)))}function t0({switchover:t,member:e}){return ha(t)?"switchover":e.isDeposed?"deposed":void 0}function n0(t,e,n){if(!x(t)){let{
-    sentinel:d,saved:c}=e,l=_S(Nl(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentinel",l));return}e.clientRedirect=n.add("client-redirect",Cy(t,e.clientRedirect));
+    e.pause=n.add("pause",Ng(t,e.pause,t0(e),r));let i=e.pause.mayBePaused;i!==e.saved.paused&&(e.saved={...e.saved,paused:i});let a=s?.isLeading&&!i?s.term.epoch:void 0,
+    d={maintenance:e.maintenance,saved:e.saved},c=s?.replication?.unpromotable.includes(s.ordinal);Object.assign(e,n.add("maintenance",yS(t,d,a,c)));let l=n.add("re\
+    start",um(t,e.saved.restart));l!==e.saved.restart&&(e.saved={...e.saved,restart:l});let u={own:s,isUnloaded:Kr(t,l),hasLostFile:Yo(t,l),isStopping:e.switchover.
+    stopping!==void 0,needsRepair:eh(t,s)};e.hang=n.add("hang",Kg(t,e.hang,e.saved.seenAsMaster,u)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.add("incar\
+    nation-id",zg(t,e.incarnationId)))}function t0({switchover:t,member:e}){return ha(t)?"switchover":e.isDeposed?"deposed":void 0}function n0(t,e,n){if(!x(t)){let{
+    sentinel:d,saved:c}=e,l=NS(Nl(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentinel",l));return}e.clientRedirect=n.add("client-redirect",Ly(t,e.clientRedirect));
     let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.sentinel.state==="waiting"?h(r,"the local Sentinel stays stopped, because the \
-    other side of the partition may have a master"):IS(Nl(t),r);Object.assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,
-    isMaster:i,isNodeLost:ma(e.nodeLoss)};e.downAfter=n.add("down-after",MS(t,e.downAfter,a)),e.sentinelElectedAt=LS(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("\
-    busy-loop",Kg(t,e.busyLoop))}function r0(t,e){if(!x(t))return RS(t)?[]:["read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),
-    TS(t)&&n.push("unresponsive"),DS(t,e.sentinelElectedAt)&&n.push("failover-stuck"),Vg(t,e.clockStep)&&n.push("clock-stepped"),n}function s0(t,e,n){if(!t.plan.hasServer)
+    other side of the partition may have a master"):TS(Nl(t),r);Object.assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,
+    isMaster:i,isNodeLost:ma(e.nodeLoss)};e.downAfter=n.add("down-after",OS(t,e.downAfter,a)),e.sentinelElectedAt=DS(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("\
+    busy-loop",Xg(t,e.busyLoop))}function r0(t,e){if(!x(t))return ES(t)?[]:["read-only"];let n=[];return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),
+    _S(t)&&n.push("unresponsive"),FS(t,e.sentinelElectedAt)&&n.push("failover-stuck"),qg(t,e.clockStep)&&n.push("clock-stepped"),n}function s0(t,e,n){if(!t.plan.hasServer)
     return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&x(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;
-    if(r&&n.reasonOf("start")!==wc)return n.reasonOf("start");if(!(!r&&!bs(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function bs({failover:t,switchover:e}){
+    if(r&&n.reasonOf("start")!==wc)return n.reasonOf("start");if(!(!r&&!Es(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function Es({failover:t,switchover:e}){
     return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var Ra=class{passwordRotation;renewal;staleEntries;clockSkew;memoryLimit;fragmentationGuard;workload;userPasswordRotation;settingsGuard;driver;tasks;constructor(e,n){
     let{settings:r,plan:s,tlsStore:o,userPasswords:i,passwords:a,transport:d,log:c}=e,{driver:l,lifecycle:u,executor:p,sentinelOrders:f}=n,{redis:m,volume:y}=u;this.
-    driver=l,this.passwordRotation=new Ti(e,f);let S=A=>(b,R)=>l.requestRestart(A,b,R);this.renewal=o&&new ta(e,o,S("tls")),this.userPasswordRotation=new Ni(e,i),s.
-    hasSentinel&&(this.staleEntries=new Vi(new qi(e,S("entries")))),s.hasServer&&(this.clockSkew=new Di(e,d.servers),this.memoryLimit=new Fi(e,r.memory,m),this.fragmentationGuard=
-    new ji(e),this.workload=new Ui(e,()=>this.shouldAcceptWrites)),this.settingsGuard=new Ki(e,{requestRestart:S("settings"),downAfter:()=>l.memory.downAfter.isConfirmed?
+    driver=l,this.passwordRotation=new _i(e,f);let S=A=>(b,R)=>l.requestRestart(A,b,R);this.renewal=o&&new ta(e,o,S("tls")),this.userPasswordRotation=new Ci(e,i),s.
+    hasSentinel&&(this.staleEntries=new Gi(new Yi(e,S("entries")))),s.hasServer&&(this.clockSkew=new Fi(e,d.servers),this.memoryLimit=new ji(e,r.memory,m),this.fragmentationGuard=
+    new $i(e),this.workload=new Bi(e,()=>this.shouldAcceptWrites)),this.settingsGuard=new zi(e,{requestRestart:S("settings"),downAfter:()=>l.memory.downAfter.isConfirmed?
     l.memory.downAfter.ms:void 0,wasWritable:()=>{E(l.observed)?.role==="replica"&&(l.observed.divergedRun=l.observed.server.run)},followerRole:()=>{let{report:A}=l.
     memory.member,{role:b,pending:R}=l.memory.member.role;return A?.hasCaughtUp&&R===void 0&&b?.kind==="follower"?b:void 0},isFsyncLeftToRelay:()=>{let{role:A}=l.memory.
     member.role;return A?.kind==="leader"&&A.isWritable&&n.relayFsyncs()},reapply:A=>l.reapply(A),overridesAof:()=>y.isConverting||this.mayLackData,log:n.log});let w=[
-    xh(e,()=>l.peers.expireNearest()),this.passwordRotation,this.userPasswordRotation,new Oi(r,a,c),this.renewal,r.gatewayPort!==void 0&&new Mi(e),this.staleEntries,
-    this.clockSkew,this.memoryLimit,s.hasServer&&new Gi(e),this.fragmentationGuard,this.workload,s.hasServer&&new Ci(m,r.memory,()=>l.memory.saved.seenAsMaster),this.
-    settingsGuard,s.hasServer&&new Ei(e,()=>l.memory.member.role.role?.kind==="leader"),r.snapshots&&new Li(e,y,A=>p.enqueueWrite("convert-data",A)),oy(r.runDir)&&new Hi(
+    xh(e,()=>l.peers.expireNearest()),this.passwordRotation,this.userPasswordRotation,new ki(r,a,c),this.renewal,r.gatewayPort!==void 0&&new Oi(e),this.staleEntries,
+    this.clockSkew,this.memoryLimit,s.hasServer&&new Ki(e),this.fragmentationGuard,this.workload,s.hasServer&&new Li(m,r.memory,()=>l.memory.saved.seenAsMaster),this.
+    settingsGuard,s.hasServer&&new Ai(e,()=>l.memory.member.role.role?.kind==="leader"),r.snapshots&&new Di(e,y,A=>p.enqueueWrite("convert-data",A)),ay(r.runDir)&&new qi(
     e,{isChangingMaster:()=>this.isChangingMaster,requestRestart:S("addresses"),reapplyRole:()=>l.reapply("role")})];this.tasks=w.filter(A=>!!A)}get passwordStates(){
     return{"internal users":this.passwordRotation.status,...this.userPasswordRotation.states}}tick(e){let n=1/0;for(let r of this.tasks)n=Math.min(n,r.tick(e));return n}get shouldAcceptWrites(){
     let{switchover:e,member:n}=this.driver.memory,r=e.current!==void 0||n.isDeposed;return E(this.driver.observed)?.role==="master"&&!r}get mayLackData(){let{observed:e,
     memory:n}=this.driver;return n.saved.restart!==void 0||!E(e)||Qe(e)}get isChangingMaster(){let{observed:e,memory:n}=this.driver,{failoverInProgress:r}=D(e,e.now-
-    me);return r||n.switchover.current!==void 0||bs(n)}};var Ea=class{observed;within;get lateAt(){return this.observed&&this.within!==void 0?this.observed.lastAt+this.within:Number.POSITIVE_INFINITY}expectWithin(e,n){
+    me);return r||n.switchover.current!==void 0||Es(n)}};var Ea=class{observed;within;get lateAt(){return this.observed&&this.within!==void 0?this.observed.lastAt+this.within:Number.POSITIVE_INFINITY}expectWithin(e,n){
     this.within=this.observed&&e!==void 0&&n<this.observed.lastAt+e?e:void 0}received(e){let n=this.within!==void 0&&e<this.lateAt,{lastAt:r=Number.NEGATIVE_INFINITY,
-    steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var Rs=Number.NEGATIVE_INFINITY;function jS(){return{contact:"unknown",askedAt:Rs,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:Rs}}function $S(){return{
-    contact:"unknown",askedAt:Rs,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:Rs,vote:void 0,replicas:void 0,replicasAt:Rs,claim:void 0}}var or=5e3,Wl=200,o0=3,Es=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var As=Number.NEGATIVE_INFINITY;function $S(){return{contact:"unknown",askedAt:As,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:As}}function WS(){return{
+    contact:"unknown",askedAt:As,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:As,vote:void 0,replicas:void 0,replicasAt:As,claim:void 0}}var ar=5e3,Wl=200,o0=3,xs=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
     let o=this.isConnected?o0:this.reconnectDelay(r),i=()=>Math.max(ot(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
     dueAt=i(),s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,connectedOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.connection.connectedSince;
-    if(n!==void 0&&e-Math.max(n,o??n)>=or&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
-    connectingSince!==void 0){let i=this.connectingSince+or;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+or}reconnectDelay(e){return this.
+    if(n!==void 0&&e-Math.max(n,o??n)>=ar&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
+    connectingSince!==void 0){let i=this.connectingSince+ar;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+ar}reconnectDelay(e){return this.
     props.reconnectDelay?.(e)??Wl}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
-    connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<or))return this.connectingSince+
-    or}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
+    connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<ar))return this.connectingSince+
+    ar}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
     connection.ask(e.query,n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.poll(e,this.props.now(),r):s==="closed"&&r?this.poll(e,this.props.now(),!1):this.conclude(
     e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,
-    connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<or){this.props.changed();return}}else
+    connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<ar){this.props.changed();return}}else
     r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=i0(r),d=r!=="same"||
     s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};
     function i0(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var a0=50,d0=10,c0=50,l0=200,u0=500,p0=2e3,f0=1e3;function m0({state:t,since:e},n,r){return t==="waiting"?u0:t==="running"&&r-e<p0?d0:n===void 0||r-n<f0?c0:l0}var Aa=class{constructor(e){
@@ -1781,14 +1782,14 @@ data:
     min(this.scheduleServers(e,n),this.scheduleSentinels(e,n))}tick(e){this.own?.seen.contact!=="refused"?this.goneSince=void 0:this.goneSince??=e;let r=Number.POSITIVE_INFINITY;
     for(let s of this.all)r=Math.min(r,s.tick(e));return r}scheduleServers({own:e,servers:n},r){let s=Number.POSITIVE_INFINITY;for(let o of this.serverPollers)o===this.
     own?e!==void 0&&(s=Math.min(s,o.want("info",o.isConnected?e:0,r))):n!==void 0&&(s=Math.min(s,o.want("info",n,r)));return s}scheduleSentinels(e,n){let{hasSentinel:r}=this.
-    props.plan;this.sentinelReconnectMs=e.reconnect;let s=Number.POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?WS(e.nearest,e.sentinels):
-    e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?WS(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=
+    props.plan;this.sentinelReconnectMs=e.reconnect;let s=Number.POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?US(e.nearest,e.sentinels):
+    e.sentinels,d=a!==void 0&&i&&r&&!o.isConnected?0:a,c=i?US(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=
     Math.min(s,o.want("replicas",c,n))),e.claims!==void 0&&(s=Math.min(s,o.want("claim",e.claims,n))),i&&r&&e.cpu!==void 0&&(s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){
-    let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=jS();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new Es({connection:l=>r.toServer(e,d?"\
+    let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=$S();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new xs({connection:l=>r.toServer(e,d?"\
     watch":"peer",l),seen:a,queries:r.serverQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:l=>this.localDelay(l),onLost:()=>{
-    c.expire("info"),o()}}});return c}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=$S();this.sentinels.set(e,a);let d=n.hasSentinel&&
-    e===n.nearest;return new Es({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.
-    sentinelReconnectMs??(d?a0:Wl)})}localDelay(e){return m0(this.ownProcess,this.goneSince,e)}};function WS(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var h0=250,xa=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
+    c.expire("info"),o()}}});return c}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=WS();this.sentinels.set(e,a);let d=n.hasSentinel&&
+    e===n.nearest;return new xs({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.
+    sentinelReconnectMs??(d?a0:Wl)})}localDelay(e){return m0(this.ownProcess,this.goneSince,e)}};function US(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var h0=250,xa=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
     {...o,record:i,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
     let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:xn(n),attached:Kt(n,E(n)),lacksSentinel:r},
     o=ga(n)&&{awaitsSentinels:!0};return{version:1,...e,...e.phase==="receiving"&&s,...o,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"\
@@ -1796,15 +1797,15 @@ data:
     hasCurrentNonce:r},this.replyToFeeder=n,this.changed()}reply(e){let{replyToFeeder:n}=this;this.observed.pending?.order.order==="allow-start"&&!e&&(this.observed.
     startAllowedAt=this.now()),this.observed.pending=void 0,this.replyToFeeder=void 0,n?.({...this.status,refusal:e})}save(e){let{observed:n,host:r}=this;this.openSaves++,
     n.isSaving=!0,n.unusedId=r.randomId(),r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.
-    POSITIVE_INFINITY;if(!e)return this.watches.clear(),this.peers.clear(),r;for(let s of hs(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};
+    POSITIVE_INFINITY;if(!e)return this.watches.clear(),this.peers.clear(),r;for(let s of gs(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};
     this.watches.set(s,o),!o.isOpen&&(o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.
     watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+h0),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
     this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var Ma=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
-    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function US(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function BS(t,{member:e,disk:n,
+    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function BS(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function HS(t,{member:e,disk:n,
     clockStep:r}){let{plan:s,server:o,sentinels:i,stopRequestedAt:a,isGatewayDown:d,busySince:c}=t,{report:l}=e;if(!l?.hasCaughtUp||!l.term.isWritable||o.state!=="r\
     unning"||a!==void 0||c!==void 0||d||t.now<(r.behindUntil??0))return!1;let u=i.get(s.nearest);if(u?.pendingSince!==void 0||u?.view?.epoch!==l.term.epoch)return!1;
     let p=L(t,l.term.master,1.2*wt);return p?.isLeading===!0&&p.server==="running"&&Km(t,n)}var g0=4500,Oa=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
-    US(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<g0}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
+    BS(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<g0}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
     return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var S0=100,ka=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
     new Ma(d,c),this.peers=new Aa({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new xa(e.incarnation,()=>this.
     observed,d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,
@@ -1817,41 +1818,41 @@ data:
     !1:i.choice||r?i.choice!==void 0||r?.master!==i.ordinal:!s||s.stream!==void 0&&e.coordinator!==this.observed.agentId}agentDisconnected(e){this.agents.delete(e)&&
     this.changed()}requestRestart(e,n,r){n&&this.restartRequests.set(e,{reason:n,seenAt:r}),(n||this.restartRequests.delete(e))&&this.changed()}reapply(e){let{memory:n}=this;
     this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:{...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{
-    host:n,decide:r=FS}=this.props,{observed:s,peers:o}=this,i=n.clock.now();s.now=i,s.realNow=n.clock.realNow();let{wallClockOffset:a=0}=s,d=Math.min(n.observe(s,i),
+    host:n,decide:r=jS}=this.props,{observed:s,peers:o}=this,i=n.clock.now();s.now=i,s.realNow=n.clock.realNow();let{wallClockOffset:a=0}=s,d=Math.min(n.observe(s,i),
     o.tick(i));o.setLocalProcess(s.server),s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<S0;if(e&&c&&
     this.mayRest(i)){this.scheduler.rested(i,d),n.decided(),this.poll(i);return}let l=r(s,this.memory);this.decision=l;let{report:u}=l.memory.member,p=u!==void 0&&u!==
     this.memory.member.report;this.memory=l.memory,p&&(n.publish(u),!this.canWait(u)&&this.memory.member.role.pending===void 0&&this.changed());for(let f of l.log)n.
     log(f);for(let f of l.orders)this.execute(f);n.persist(this.memory.saved,s),n.decided(),this.scheduler.decided(l,i,d),this.heartbeats.expectWithin(l.needs.heartbeat,
-    i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&BS(this.observed,this.memory)}execute(e){
+    i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&HS(this.observed,this.memory)}execute(e){
     e.do==="save-incarnation"?this.incarnation?.save(e.record):e.do==="reply-to-feeder"?this.incarnation?.reply(e.refusal):e.do==="save-record"?this.saveRecord(e.record):
     this.props.host.execute(e)}saveRecord(e){let{observed:n}=this;n.isSavingRecord=!0,this.props.host.saveRecord(e,r=>{n.isSavingRecord=!1,n.hasSaveFailed=!r,r&&(n.
     epochRecord=e),this.changed()})}poll(e){let{needs:n}=this.scheduler,r=this.incarnation?.watchPeers(n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.
     min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.pollAt,this.heartbeats.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(
     e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.
-    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var Ul=require("node:fs/promises"),zt=require("node:path");var GS=require("node:fs"),Pa=require("node:fs/promises"),ir=require("node:path");var HS=require("node:net");var VS={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1,aliases:{}};function qS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].
+    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var Ul=require("node:fs/promises"),zt=require("node:path");var YS=require("node:fs"),Pa=require("node:fs/promises"),dr=require("node:path");var VS=require("node:net");var qS={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1,aliases:{}};function GS(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].
     entries()){let l=kt(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(kt(d))??
-    a);return{aliases:Object.fromEntries([...s].filter(([a,d])=>a!==d)),isFormer:a=>i.has(a),canonical:a=>s.get(kt(a))??a,like:(a,d)=>a!==void 0&&(0,HS.isIP)(a)===0?
-    o.get(d)??d:d}}function YS(t,e,n,{canonical:r}=VS){let s=(0,ir.join)(t,"sentinel"),{master:o,...i}=Uo(I((0,ir.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:v0(o,
-    I(Jd(t)),n,r),...i,hadData:(0,GS.existsSync)(Fe(t,"had-data"))}}function v0(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function KS(t){let e=(0,ir.join)(t,"sentinel");for(let n of await(0,Pa.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Pa.rm)((0,ir.join)(e,n),{force:!0})}async function XS(t,e,n){await Promise.all([Q((0,ir.join)(t,"sentinel","sentinel\
+    a);return{aliases:Object.fromEntries([...s].filter(([a,d])=>a!==d)),isFormer:a=>i.has(a),canonical:a=>s.get(kt(a))??a,like:(a,d)=>a!==void 0&&(0,VS.isIP)(a)===0?
+    o.get(d)??d:d}}function KS(t,e,n,{canonical:r}=qS){let s=(0,dr.join)(t,"sentinel"),{master:o,...i}=Ho(I((0,dr.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:v0(o,
+    I(Jd(t)),n,r),...i,hadData:(0,YS.existsSync)(Fe(t,"had-data"))}}function v0(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function XS(t){let e=(0,dr.join)(t,"sentinel");for(let n of await(0,Pa.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Pa.rm)((0,dr.join)(e,n),{force:!0})}async function zS(t,e,n){await Promise.all([Q((0,dr.join)(t,"sentinel","sentinel\
     .conf"),e),Q(Jd(t),w0(n))])}function w0(t){return t.map((e,n)=>`${n} ${e}
     `).join("")}var Ia=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
     setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
-    n),l=await(0,Ul.readFile)((0,zt.join)(s.configDir,"redis.conf"),"utf8"),u=vo(s.runDir);H(u);let{password:p,userLines:f}=a.serverAuth(Ah(s)),m={port:s.redisPort,
-    socket:(0,zt.join)(s.runDir,wu)},y=py(r.version)??"",S=f.map(A=>hy(A,y)),w=Xf({template:my(l,s.engine,y),loadDirectives:[hh,...c],busyReplyMs:xS(o),bind:xd(s),port:s.
-    serverPort,relay:s.gatewayPort===void 0?void 0:m,dir:(0,zt.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?os(s):o.me,auth:{password:p,userLines:[...S,am(s.passwordsDir)]},
+    n),l=await(0,Ul.readFile)((0,zt.join)(s.configDir,"redis.conf"),"utf8"),u=bo(s.runDir);H(u);let{password:p,userLines:f}=a.serverAuth(Ah(s)),m={port:s.redisPort,
+    socket:(0,zt.join)(s.runDir,wu)},y=hy(r.version)??"",S=f.map(A=>Sy(A,y)),w=Xf({template:gy(l,s.engine,y),loadDirectives:[hh,...c],busyReplyMs:MS(o),bind:xd(s),port:s.
+    serverPort,relay:s.gatewayPort===void 0?void 0:m,dir:(0,zt.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?as(s):o.me,auth:{password:p,userLines:[...S,am(s.passwordsDir)]},
     login:pe("replication",i.used),tls:d?.config});q((0,zt.join)(s.runDir,"redis.conf"),w),this.serverStarted({token:r.token,aside:e===!0,substitute:n}),this.redis.
     order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(e){let n=this.sentinel.runningToken;n!==void 0&&
     (e&&this.sentinel.order("again",n),this.sentinel.order("kill",n))}async startSentinel({do:e,...n}){let r=this.sentinel.waitingRun;if(!r)return;let{settings:s,plan:o,
     passwords:i,accounts:a,tlsStore:d}=this.context,c=(0,zt.join)(s.dataDir,"sentinel"),l=zf({template:await(0,Ul.readFile)((0,zt.join)(s.configDir,"sentinel.conf"),
     "utf8"),bind:xd(s),port:s.sentinelPort,redisPort:s.redisPort,socket:(0,zt.join)(s.runDir,fp),dir:c,masterName:s.masterName,me:o.nearest,servers:o.servers,sentinels:o.
-    sentinels,sentinelIds:o.sentinelIds,auth:a.sentinelAuth(),serverLogin:pe("sentinel",i.used),sentinelLogin:pe("sentinel",i.used),tls:d?.config,...n});await XS(s.
-    dataDir,l,o.servers),ay(s.runDir),this.sentinel.order("start",r.token)}};var Hl=require("node:path");var zS=require("node:http");var b0=1e3;function JS(t){let e=AbortSignal.timeout(b0);return new Promise(n=>{(0,zS.request)({...t,path:bu,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
-    error",()=>{}).once("close",n).end()})}function QS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var ZS=require("node:net");var R0=["ECONNREFUSED","ECONNRESET"];function ev(t,e,n){let r=(0,ZS.connect)({host:t,port:e});r.setTimeout(Er,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
-    n("done")}),r.once("error",({code:s})=>n(R0.includes(s)?"done":"refused"))}var Bl=require("node:fs"),nv=require("node:fs/promises"),rv=require("node:path");var tv=Buffer.alloc(512),E0=["ENOSPC","EDQUOT"],Ta=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await v.open((0,rv.join)(this.dataDir,
-    "disk-probe"),Bl.constants.O_WRONLY|Bl.constants.O_CREAT,432),await this.file.write(tv,0,tv.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,nv.statfs)(this.
+    sentinels,sentinelIds:o.sentinelIds,auth:a.sentinelAuth(),serverLogin:pe("sentinel",i.used),sentinelLogin:pe("sentinel",i.used),tls:d?.config,...n});await zS(s.
+    dataDir,l,o.servers),cy(s.runDir),this.sentinel.order("start",r.token)}};var Hl=require("node:path");var JS=require("node:http");var b0=1e3;function QS(t){let e=AbortSignal.timeout(b0);return new Promise(n=>{(0,JS.request)({...t,path:bu,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    error",()=>{}).once("close",n).end()})}function ZS(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
+    ed"}}var ev=require("node:net");var R0=["ECONNREFUSED","ECONNRESET"];function tv(t,e,n){let r=(0,ev.connect)({host:t,port:e});r.setTimeout(xr,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
+    n("done")}),r.once("error",({code:s})=>n(R0.includes(s)?"done":"refused"))}var Bl=require("node:fs"),rv=require("node:fs/promises"),sv=require("node:path");var nv=Buffer.alloc(512),E0=["ENOSPC","EDQUOT"],Ta=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await v.open((0,sv.join)(this.dataDir,
+    "disk-probe"),Bl.constants.O_WRONLY|Bl.constants.O_CREAT,432),await this.file.write(nv,0,nv.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,rv.statfs)(this.
     dataDir),this.file.sync()]);return e*n<Nc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,E0.includes(e.code)?"refused":
     "failed"}}};var A0=["CONFIG","SET","appendonly","yes"],_a=class{constructor(e,n,r,s,o,i,a,d,c,l,u,p){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
     o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.guard=u;this.withServerFsync=p;this.diskProbe=new Ta(e.settings.dataDir),this.markLink=
@@ -1873,30 +1874,30 @@ data:
      started`);await this.engines.startServer(e)}async mayImport(){try{return await this.guard.beforeImport(),!0}catch(e){return this.failed("set-feeder",e),!1}}async setFact(e,n){
     e==="incomplete"&&n&&await this.guard.beforeDiscard(),(e==="incomplete"||e==="outdated")&&this.unwritten.add(e),await this.facts.write(e,n),this.unwritten.delete(
     e)}async keepDump(e,n){try{await Mf(this.context.settings.dataDir,e),this.results.set(n,"done")}catch(r){throw this.results.set(n,"failed"),r}}flushAof(){this.flushing??=
-    gi(this.context.settings.dataDir).catch(e=>this.failed("flush-aof",e)).finally(()=>{this.flushing=void 0})}async killScript(){let e=this.servers.link(this.context.
+    Si(this.context.settings.dataDir).catch(e=>this.failed("flush-aof",e)).finally(()=>{this.flushing=void 0})}async killScript(){let e=this.servers.link(this.context.
     plan.me);(await Promise.all(["SCRIPT","FUNCTION"].map(r=>e?.request([r,"KILL"])))).some(r=>r?.kind==="reply")&&this.context.log(g("script-killed"))}sendToLocal(e,n){
-    this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,QS(s)))}pause({ms:e,drains:n,number:r}){let{local:s,gatewayPort:o}=this.context.settings,
-    i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():JS({host:s,port:o}).then(i)}finish(e,n){this.expire(this.context.plan.me),this.
-    results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r(e,s.sentinelPort);ev(o,s.sentinelPort,i=>this.results.set(
+    this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,ZS(s)))}pause({ms:e,drains:n,number:r}){let{local:s,gatewayPort:o}=this.context.settings,
+    i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():QS({host:s,port:o}).then(i)}finish(e,n){this.expire(this.context.plan.me),this.
+    results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r(e,s.sentinelPort);tv(o,s.sentinelPort,i=>this.results.set(
     n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo(["CLIENT","LIST","TYPE","normal"]);for(let r of qp(String(n??
     "")))e?.request(["CLIENT","KILL","ID",r])}async mark(e){await this.markLink.request(["PING"]),(await Promise.all(df(e).map(r=>this.markLink.request(r)))).some(r=>r.
     kind==="error"&&r.message.startsWith("OOM "))&&await this.markLink.request(cf(e))}enqueueWrite(e,n){this.writeQueue=this.writeQueue.then(n).catch(r=>this.failed(
-    e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(W(`volume: ${e}: ${n.message}`))}};var ql=require("node:fs"),La=require("node:path");var sv=require("node:timers/promises"),Vl=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
-    this.delayMs=Math.min(2*n,this.maxMs),await(0,sv.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Na(t,e){let{delayMs:n,maxDelayMs:r=n,
+    e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(W(`volume: ${e}: ${n.message}`))}};var ql=require("node:fs"),La=require("node:path");var ov=require("node:timers/promises"),Vl=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    this.delayMs=Math.min(2*n,this.maxMs),await(0,ov.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Na(t,e){let{delayMs:n,maxDelayMs:r=n,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Vl(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
-    a)throw l;i?.(l,c)}await d.wait(o)}}var Nt=require("node:fs"),Ca=require("node:path");var As=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Ca.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
+    a)throw l;i?.(l,c)}await d.wait(o)}}var Nt=require("node:fs"),Ca=require("node:path");var Ms=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Ca.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
-    exec(I(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${yr(`${this.pathPrefix}.waiting`)} ${yr(`${this.pathPrefix}\
-    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=ov(`${this.pathPrefix}.waiting`),this.running=ov(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
+    exec(I(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${Sr(`${this.pathPrefix}.waiting`)} ${Sr(`${this.pathPrefix}\
+    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=iv(`${this.pathPrefix}.waiting`),this.running=iv(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
     r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,Nt.openSync)(`${this.pathPrefix}.orders`,Nt.constants.
     O_RDWR|Nt.constants.O_NONBLOCK);try{(0,Nt.writeSync)(r,`${e} ${n}
     `)}finally{(0,Nt.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.running?"running":"abse\
     nt";this.waiting&&(n=this.prepared===this.waiting.token?"waiting":"absent");let r=n==="running"?(0,Ca.basename)(this.running):void 0;n===this.process.state&&r===
-    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function ov(t){let[e,n=""]=(I(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}var x0=5e3,iv="start",Gl=128,av=[4,6,7,8,11].map(t=>Gl+t),M0=Gl+9,Da=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
-    isServerConnected=s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new Gn(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new As(d,"redis",a.now(),c=>this.
-    prepareServer(c),o),this.sentinel=new As(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Js(d),
-    this.saved=this.stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Cr};needsFullSync=!1;sentinelState;stateFile;saved;startedHere;recorder;poll(e){
+    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function iv(t){let[e,n=""]=(I(t)??"").split(`
+    `);return e?{token:e,version:n}:void 0}var x0=5e3,av="start",Gl=128,dv=[4,6,7,8,11].map(t=>Gl+t),M0=Gl+9,Da=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
+    isServerConnected=s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new Gn(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new Ms(d,"redis",a.now(),c=>this.
+    prepareServer(c),o),this.sentinel=new Ms(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new Zs(d),
+    this.saved=this.stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Dr};needsFullSync=!1;sentinelState;stateFile;saved;startedHere;recorder;poll(e){
     this.redis.poll(e),this.sentinel.poll(e);let{persistent:n,snapshots:r}=this.context.settings;if(this.recorder||this.redis.runningToken===void 0||!n||r)return;let s=new AbortController;
     this.recorder={stop:s,done:gf(this.volume.aofDir,s.signal)}}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,Gt(this.context.
     settings.dataDir)?.id);this.redis.process.since===e&&(this.data=n)}started(e){this.startedHere=e.token,this.write({...this.saved,server:{...e,data:this.data,loaded:!1}})}hasExitedCleanly(e){
@@ -1905,42 +1906,42 @@ data:
     sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){
     let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.servers.get(n.plan.
     me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
-    !0&&s.token===o;a&&this.waiting.clear(iv);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
+    !0&&s.token===o;a&&this.waiting.clear(av);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
     server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
     message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;H((0,La.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
-    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...av,M0].includes(this.redis.lastExit()?.status??
+    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...dv,M0].includes(this.redis.lastExit()?.status??
     0);this.needsFullSync=s&&o||(0,ql.existsSync)(Fe(n.dataDir,"skipped"));let i=this.exitedEarly();if(i!==void 0){H((0,La.join)(n.runDir,"promote")),H(We(n.runDir));
-    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(iv,a,"error")}await this.retryUntilSuccess("\
+    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(av,a,"error")}await this.retryUntilSuccess("\
     server",async()=>{await this.volume.ensureWritable();let a=this.failedToLoad(i);a!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let d=this.saved.
     blameless?void 0:a,c=d===void 0?this.saved.failure:{status:d},l=Gt(n.dataDir)?.id,{data:u,fingerprint:p}=await this.volume.inspect(e.version,c,l);d!==void 0&&this.
     write({...this.saved,failure:{status:d,fingerprint:p}}),u.fault!==void 0&&r(g("data-unreadable",{},u.fault)),this.data=u})}exitedEarly(){let e=this.redis.lastExit(),
-    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Gl||av.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
-    server?.substitute&&(0,ql.existsSync)(vo(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,
+    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<Gl||dv.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
+    server?.substitute&&(0,ql.existsSync)(bo(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,
     n=e?.data.there?await this.volume.restoreSetAside():void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(g("data-moved-back",{files:n,reason:"\
     server-also-exits-without-them"})));let r={blameless:!0,failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.
-    context.settings;await this.retryUntilSuccess("sentinel",async()=>{await uc((0,La.join)(e,"sentinel")),await KS(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
+    context.settings;await this.retryUntilSuccess("sentinel",async()=>{await uc((0,La.join)(e,"sentinel")),await XS(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
     await Na(n,{delayMs:x0,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
-    context;return YS(e.dataDir,e.masterName,n.servers,r)}};var dv=require("node:path");var Fa=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
-    seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<pc||n?.isPreparing||n?.isLeading)return;H((0,dv.join)(
+    context;return KS(e.dataDir,e.masterName,n.servers,r)}};var cv=require("node:path");var Fa=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
+    seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<pc||n?.isPreparing||n?.isLeading)return;H((0,cv.join)(
     this.runDir,"promote")),e.promoteOrdered=!1,this.seen=void 0;let i=s===void 0?"No election was possible.":`Server ${s} has returned.`;this.log(g("order-refused",
-    {order:"promote"},i))}};var ja=class{constructor(e,n,r,s,o){this.context=e;this.host=n;let{settings:i,plan:a,clock:d,log:c}=e;this.transport=new yo(e);let{servers:l,sentinels:u}=this.transport;
-    this.facts=new Ri(i.dataDir),this.lifecycle=new Da(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:p,sentinel:f}=this.lifecycle;this.lifecycle.
-    poll(d.now());let m=this.lifecycle.loadState(),{data:y,sentinelState:S}=this.lifecycle;this.recordFile=new vi(i.dataDir);let w={agentId:(0,cv.randomBytes)(8).toString(
-    "hex"),epochRecord:this.recordFile.read(),server:p.process,sentinel:f.process,data:y,sentinelState:S,promoteOrdered:!1},A=new ri(e,oe=>this.executor.enqueueWrite(
-    "save-incarnation",oe));this.driver=new ka({host:n,plan:a,transport:this.transport,observed:w,savedMemory:m,incarnation:A});let{peers:b,results:R}=this.driver,O=new li(
-    e,u,b.sentinels,w.agentId);this.roles=new Ho(e,()=>Kp(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let X=new Ia(e,p,f,oe=>this.guard.aroundStart(
-    oe,()=>this.prepareData(oe)),oe=>this.lifecycle.started(oe));this.restartSnapshot=new Go(e,l,this.lifecycle),this.promotionRequest=new Fa(i.runDir,c),this.overrideRequest=
-    new $o(i,c,()=>this.dropStagedFiles());let k={...e,transport:this.transport,observed:this.driver.observed};this.receivedRecorder=new si(k);let nt=new mo(e,l);this.
-    guard=new yi({dataDir:i.dataDir,snapshots:i.snapshots,server:nt,observed:()=>this.driver.observed,log:c,isChosen:()=>this.driver.memory.member.report?.isPreparing===
+    {order:"promote"},i))}};var ja=class{constructor(e,n,r,s,o){this.context=e;this.host=n;let{settings:i,plan:a,clock:d,log:c}=e;this.transport=new So(e);let{servers:l,sentinels:u}=this.transport;
+    this.facts=new Ei(i.dataDir),this.lifecycle=new Da(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:p,sentinel:f}=this.lifecycle;this.lifecycle.
+    poll(d.now());let m=this.lifecycle.loadState(),{data:y,sentinelState:S}=this.lifecycle;this.recordFile=new wi(i.dataDir);let w={agentId:(0,lv.randomBytes)(8).toString(
+    "hex"),epochRecord:this.recordFile.read(),server:p.process,sentinel:f.process,data:y,sentinelState:S,promoteOrdered:!1},A=new si(e,oe=>this.executor.enqueueWrite(
+    "save-incarnation",oe));this.driver=new ka({host:n,plan:a,transport:this.transport,observed:w,savedMemory:m,incarnation:A});let{peers:b,results:R}=this.driver,O=new ui(
+    e,u,b.sentinels,w.agentId);this.roles=new qo(e,()=>Kp(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let X=new Ia(e,p,f,oe=>this.guard.aroundStart(
+    oe,()=>this.prepareData(oe)),oe=>this.lifecycle.started(oe));this.restartSnapshot=new Ko(e,l,this.lifecycle),this.promotionRequest=new Fa(i.runDir,c),this.overrideRequest=
+    new Uo(i,c,()=>this.dropStagedFiles());let k={...e,transport:this.transport,observed:this.driver.observed};this.receivedRecorder=new oi(k);let nt=new yo(e,l);this.
+    guard=new gi({dataDir:i.dataDir,snapshots:i.snapshots,server:nt,observed:()=>this.driver.observed,log:c,isChosen:()=>this.driver.memory.member.report?.isPreparing===
     !0}),this.executor=new _a(e,l,O,X,this.facts,R,this.roles,()=>this.lifecycle.readData(),oe=>b.expireServer(oe),{request:oe=>this.prepareStop(nt,oe)},this.guard,
     oe=>this.tasks.settingsGuard.fsync?.withServerFsync(oe)??oe()),this.tasks=new Ra(k,{driver:this.driver,lifecycle:this.lifecycle,executor:this.executor,sentinelOrders:O,
     relayFsyncs:o,log:oe=>n.log(oe)})}context;host;promotionRequest;overrideRequest;driver;transport;lifecycle;executor;restartSnapshot;roles;guard;receivedRecorder;recordFile;peerNetwork;tasks;facts;async prepareData(e){
     let{dataDir:n}=this.context.settings,{volume:r,data:s,needsFullSync:o}=this.lifecycle,{report:i}=this.driver.memory.member;if(bt(this.driver.observed)&&i?.isPreparing&&
-    i.choice?.isForced&&Hr(n)){let d=await Uf(n,s,i.ballot.epoch);d&&this.host.log(g("files-kept",{folder:d}))}this.context.plan.isDurable&&await gi(n);let a=await r.
+    i.choice?.isForced&&qr(n)){let d=await Uf(n,s,i.ballot.epoch);d&&this.host.log(g("files-kept",{folder:d}))}this.context.plan.isDurable&&await Si(n);let a=await r.
     prepareStart(s,e,o);return o&&await this.facts.write("skipped",!1),a}async prepareStop(e,n){if(!this.context.settings.persistent)return;let r=await e.info().catch(
     ()=>{}),s=r!==void 0&&Qm(this.driver.memory.rejections,r);s&&await this.facts.write("skipped",!0),await this.restartSnapshot.request(s?bc:n),r&&await this.guard.
-    refresh()}dropStagedFiles(){let{runDir:e,dataDir:n}=this.context.settings;this.executor.enqueueWrite("drop-staged-files",async()=>{(0,lv.existsSync)(We(e))||await Fo(
-    n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,endpointOf:s,tlsStore:o}=this.context,i=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new Ko(
+    refresh()}dropStagedFiles(){let{runDir:e,dataDir:n}=this.context.settings;this.executor.enqueueWrite("drop-staged-files",async()=>{(0,uv.existsSync)(We(e))||await $o(
+    n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,endpointOf:s,tlsStore:o}=this.context,i=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new zo(
     {topology:`${e.namespace}/${e.topology}`,port:e.peerPort,tls:o&&{context:()=>o.secureContext,optionsFor:a=>s(i[a],e.peerPort).tls,acceptsPlaintext:e.tls?.transition!==
     void 0},hosts:i.map(a=>s(a,e.peerPort).host),detectsNodeLoss:n.detectNodeLoss,passwords:()=>[r.used,...r.accepted===void 0?[]:[r.accepted]],onReport:a=>this.driver.
     reportReceived(a),onClosed:a=>this.driver.agentDisconnected(a)})}};var O0=["failover-completed","promotion-announced"],$a=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
@@ -1951,10 +1952,10 @@ data:
     k0);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="ru\
     nning":gu(this.observed,this.parts.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}async start(){let{hasServer:e,bind:n,
-    local:r,gatewayPort:s}=this.context.settings;s!==void 0&&(this.gateway=new Qs(this.context,{host:r,port:s})),vd(this.context.settings.runDir,this.observed.epochRecord),
+    local:r,gatewayPort:s}=this.context.settings;s!==void 0&&(this.gateway=new eo(this.context,{host:r,port:s})),vd(this.context.settings.runDir,this.observed.epochRecord),
     this.observed.epochRecord&&this.parts.executor.enqueueWrite("open-record",()=>this.parts.recordFile.prepare()),this.parts.dropStagedFiles(),this.parts.peerNetwork.
     start(),this.watchFiles(),this.driver.runOnce(),e&&await this.parts.peerNetwork.listen(Dt(n))}stop(){return this.parts.restartSnapshot.finish().catch(({message:e})=>this.
-    log(g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new J(P0)};try{(0,xs.watch)(
+    log(g("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(g("polling-files",{},s)),this.fileCheck=new J(P0)};try{(0,Os.watch)(
     e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(kd)||this.filesChanged()}).on("error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){
     this.driver.changed()}defer(e){setImmediate(e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(
     n)&&this.pollFiles(e,n),this.parts.promotionRequest.review(e,this.memory.member.report),e.override=this.parts.overrideRequest.review(e,this.memory.member.report);
@@ -1969,180 +1970,177 @@ data:
     this.parts.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e),e.name==="order-accepted"&&e.fields.order==="replace"&&this.parts.guard.allowReplacement()}decided(){
     let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(
     P(n,e.now-me)?.role)}this.parts.guard.review(),this.memory.member.report&&this.parts.receivedRecorder.update(this.memory.member.report),this.whenDecided()}pollFiles(e,n){
-    let{runDir:r}=this.context.settings;this.parts.lifecycle.poll(n);let s=(0,xs.existsSync)((0,Yl.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??
-    n:void 0,e.switchover=np(r,e.realNow)??e.switchover,e.promoteOrdered=(0,xs.existsSync)((0,Yl.join)(r,"promote")),this.parts.overrideRequest.poll()}};var uv=require("node:events"),pv=require("node:net");var Kl=["redis","sentinel","master","replica"],Ua={reason:"the topology is receiving data",certain:!0};function fv(t){let e=t("master");return e?t("replica")?e===Ua?"receiving":e.certain?"none":"unsure":"replica":"master"}var I0=5e3,T0=2e3,_0=1024,N0=/^\n{1,64}$/,
-    Ba=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,pv.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=T0,await(0,uv.once)(r.listen({port:e,host:Dt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),I0).unref(),
+    let{runDir:r}=this.context.settings;this.parts.lifecycle.poll(n);let s=(0,Os.existsSync)((0,Yl.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??
+    n:void 0,e.switchover=np(r,e.realNow)??e.switchover,e.promoteOrdered=(0,Os.existsSync)((0,Yl.join)(r,"promote")),this.parts.overrideRequest.poll()}};var pv=require("node:events"),fv=require("node:net");var Kl=["redis","sentinel","master","replica"],Ua={reason:"the topology is receiving data",certain:!0};function mv(t){let e=t("master");return e?t("replica")?e===Ua?"receiving":e.certain?"none":"unsure":"replica":"master"}var I0=5e3,T0=2e3,_0=1024,N0=/^\n{1,64}$/,
+    Ba=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,fv.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
+    s=>this.accept(s));r.maxConnections=T0,await(0,pv.once)(r.listen({port:e,host:Dt(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),I0).unref(),
     this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.listeners)e.destroy()}send(){
     if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>_0?e.destroy():e.write(`${this.lastSent}
     `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>N0.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var bv=require("node:crypto"),Va=require("node:fs"),qa=require("node:path");var hv=require("node:net");var mv=require("node:path");var ar=class{constructor(e,n){this.users=n;this.path=(0,mv.join)(e,"user-passwords"),this.stored=C0(I(this.path))}users;path;stored;find(e,n){return this.users.
+    `)}};var Rv=require("node:crypto"),Va=require("node:fs"),qa=require("node:path");var yv=require("node:net");var hv=require("node:path");var cr=class{constructor(e,n){this.users=n;this.path=(0,hv.join)(e,"user-passwords"),this.stored=C0(I(this.path))}users;path;stored;find(e,n){return this.users.
     find(r=>r.name===n&&r.parts.includes(e))}hashesOf(e){return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=_e(
     r.file);if(s===void 0)return{user:r,changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r.id),d=it(s);return d===a?{user:r,changed:!1}:(e[r.
     id]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(({changed:r})=>r)&&(q(this.path,JSON.stringify(e)),this.stored=e),n}};function C0(t){try{return JSON.
-    parse(t??"{}")}catch{return{}}}async function yv(t,e){let{servers:n,sentinels:r,serverPort:s,masterName:o}=t,i=26379,a=Ms(t),d=Ft.load(t.passwordsDir,{}),c=d&&pe("agent",d.used),l=(m,...y)=>Xe(
+    parse(t??"{}")}catch{return{}}}async function gv(t,e){let{servers:n,sentinels:r,serverPort:s,masterName:o}=t,i=26379,a=ks(t),d=Ft.load(t.passwordsDir,{}),c=d&&pe("agent",d.used),l=(m,...y)=>Xe(
     {...m,tls:a},y,2500,ze),u=async(m,y)=>Xl(m,y,await l({host:m,port:y},"PING")),p=async m=>{let y={host:m,port:i,...c},S=await l(y,"SENTINEL","GET-MASTER-ADDR-BY-\
     NAME",o),w=S.kind==="reply"?Wn(S.reply):void 0;return w?{...Xl(m,i,await l(w,"PING")),master:bd(w)}:Xl(m,i,S)},f=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all(
-    [...n.map(m=>u(m,s)),...t.gatewayPort===void 0?[]:n.map(m=>u(m,Gs)),...r.map(p),...e.map(m=>m.split(":")).map(([m,y])=>u(`${m}${f}`,Number(y)))])}async function gv(t){
-    let e=Ms(t),n=s=>Xe({host:s,port:t.sentinelPort,tls:e},["PING"],2500,ze);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="deni\
-    ed").length}function Xl(t,e,n){let r=(0,hv.isIP)(t)===0?t.replace(/\..*/,""):t,s=n.kind==="busy"&&n.message.startsWith("MASTERDOWN"),o=n.kind==="reply"||n.kind===
-    "denied"||s;return{service:r,port:e,problem:o?void 0:Ne(n)}}function Ms(t){if(!t.tls||!Ze(t))return;let{value:e,fault:n}=tr(t.tls.dir,Zn(t,t.tls));if(!e)throw new Error(
-    `tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}async function Sv(t,e){let{internalPasswordFile:n,passwordsDir:r}=t,s=jt(t),i=[n,...s.
-    map(({file:c})=>c)].map(c=>{let{value:l,fault:u}=_e(c);if(l===void 0)throw new Error(`A new pod could not use ${c}: ${u}.`);return l}),a=Ft.load(r,{}),d=new ar(
+    [...n.map(m=>u(m,s)),...t.gatewayPort===void 0?[]:n.map(m=>u(m,Ks)),...r.map(p),...e.map(m=>m.split(":")).map(([m,y])=>u(`${m}${f}`,Number(y)))])}async function Sv(t){
+    let e=ks(t),n=s=>Xe({host:s,port:t.sentinelPort,tls:e},["PING"],2500,ze);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="deni\
+    ed").length}function Xl(t,e,n){let r=(0,yv.isIP)(t)===0?t.replace(/\..*/,""):t,s=n.kind==="busy"&&n.message.startsWith("MASTERDOWN"),o=n.kind==="reply"||n.kind===
+    "denied"||s;return{service:r,port:e,problem:o?void 0:Ne(n)}}function ks(t){if(!t.tls||!Ze(t))return;let{value:e,fault:n}=rr(t.tls.dir,er(t,t.tls));if(!e)throw new Error(
+    `tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}async function vv(t,e){let{internalPasswordFile:n,passwordsDir:r}=t,s=jt(t),i=[n,...s.
+    map(({file:c})=>c)].map(c=>{let{value:l,fault:u}=_e(c);if(l===void 0)throw new Error(`A new pod could not use ${c}: ${u}.`);return l}),a=Ft.load(r,{}),d=new cr(
     r,s);return{acceptedFor:await D0(t,s,e),isCurrent:i.includes(e)||a?.used===e,isRotating:a?.accepted!==void 0||s.some(({id:c})=>d.hashesOf(c).length>1)}}async function D0(t,e,n){
-    let{local:r,hasServer:s,hasSentinel:o,serverPort:i,sentinelPort:a}=t,d=Ms(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,m)=>{let y=await Xe(
-    {host:r,port:l,tls:d},[ro,f,m],2500,ze);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login\
+    let{local:r,hasServer:s,hasSentinel:o,serverPort:i,sentinelPort:a}=t,d=ks(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,m)=>{let y=await Xe(
+    {host:r,port:l,tls:d},[oo,f,m],2500,ze);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login\
      on port ${l} could not be tested: ${Ne(y)}.`)},p=l===a?"sentinel":"server";for(let{name:f,parts:m}of e)m.includes(p)&&await u(f,n)&&c.add(f);await u("agent",ue(
-    n,"agent"))&&c.add("agent")}return[...c]}function Ha({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function vv(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=Ai(t,n),s=e.resolver(
-    os(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Ze(t)?s:i,{local:d,serverPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===
-    c?o.redis:o.sentinel).plain}}var wv="cli-password.",F0=6e4;function Rv(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
-    redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??_d,s=j0(t,e,r);for(let{path:a,modifiedAt:d}of Ev(
-    t.runDir,new RegExp(`^${wv}`)))Date.now()-d>F0&&H(a);let o=(0,qa.join)(t.runDir,`${wv}${(0,bv.randomUUID)()}`);nn(o,`${s??""}
+    n,"agent"))&&c.add("agent")}return[...c]}function Ha({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function wv(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=xi(t,n),s=e.resolver(
+    as(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Ze(t)?s:i,{local:d,serverPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===
+    c?o.redis:o.sentinel).plain}}var bv="cli-password.",F0=6e4;function Ev(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??_d,s=j0(t,e,r);for(let{path:a,modifiedAt:d}of Av(
+    t.runDir,new RegExp(`^${bv}`)))Date.now()-d>F0&&H(a);let o=(0,qa.join)(t.runDir,`${bv}${(0,Rv.randomUUID)()}`);nn(o,`${s??""}
     `);let i=[...$0(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function j0(t,e,n){let r=e==="redis"?"server":"sentinel",s=bp(t,r);
-    if(!s.includes(n))throw new Error(`User '${n}' cannot log in. Use one of: ${s.join(", ")}.`);if(br(n))return ue(Ld(t),n);let o=jt(t).find(({name:d,parts:c})=>d===
+    if(!s.includes(n))throw new Error(`User '${n}' cannot log in. Use one of: ${s.join(", ")}.`);if(Er(n))return ue(Ld(t),n);let o=jt(t).find(({name:d,parts:c})=>d===
     n&&c.includes(r));if(!o)return;let{value:i,fault:a}=_e(o.file);if(i===void 0)throw new Error(`The password of user '${n}' is not available: ${a}.`);return i}function Ga(t,e,n){
-    let r=e==="redis"?t.serverPort:t.sentinelPort,s=pe(n,Ld(t));return{host:t.local,port:r,tls:Ms(t),...s}}function $0(t,e){let n=e==="redis"&&t.gatewayPort!==void 0,
-    r=Ha(t,e)?.plain??(e==="redis"?t.serverPort:t.sentinelPort),s=["-h",t.local,"-p",String(n?Gs:r)];if(!t.tls||t.tls.transition)return s;let[o]=Ev(t.runDir,/^tls\.[0-9a-f]+$/).
+    let r=e==="redis"?t.serverPort:t.sentinelPort,s=pe(n,Ld(t));return{host:t.local,port:r,tls:ks(t),...s}}function $0(t,e){let n=e==="redis"&&t.gatewayPort!==void 0,
+    r=Ha(t,e)?.plain??(e==="redis"?t.serverPort:t.sentinelPort),s=["-h",t.local,"-p",String(n?Ks:r)];if(!t.tls||t.tls.transition)return s;let[o]=Av(t.runDir,/^tls\.[0-9a-f]+$/).
     sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error("The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,qa.join)(o.path,ne[a]);
-    return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--key",i("key")]}function Ev(t,e){return(0,Va.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,qa.join)(
-    t,n)).map(n=>({path:n,modifiedAt:(0,Va.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??0}))}var Ya=require("node:os"),eu=require("node:timers/promises");var Av=8e3,W0=128,Pv=/^(agent|sentinel|gateway)-|^diagnose$/;async function Iv(t,e){(0,Ya.setPriority)(Ya.constants.priority.PRIORITY_LOW);let n=["default",cp,...jt(
-    t).map(({name:i})=>i)],r=async i=>{let[a,d]=await Promise.all([U0(i,t),Ov(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:G0(i,new Map(
-    Object.entries(a.after)),e).then(c=>({server:a,denials:d,scan:c}),({message:c})=>({server:a,denials:d,problem:c}))},[s,o]=await Promise.all([t.hasServer?xv(t,"r\
-    edis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?xv(t,"sentinel",i=>Ov(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,denials:[
-    ...s.denials,...o]}}async function xv(t,e,n){let r={...Ga(t,e,"diagnostics"),connectTimeoutMs:Av},s=$t.open(r,{limits:ze,setup:[["CLIENT","SETNAME","diagnose"]]});
-    try{return await n(async(...o)=>{let i=await s.send(o,Av);if(i.kind!=="reply")throw new Error(Ne(i));return i.reply})}finally{s.close()}}async function U0(t,e){
-    let n=await Mv(t);await(0,eu.setTimeout)(3e3);let[r,s,o,i]=await Promise.all([Mv(t),t("SLOWLOG","GET",String(W0)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),a=re(
-    r,"server_time_usec",0)/1e6,d=([,,,,l,u])=>!Pv.test(u)&&!l.endsWith(`:${r.get("master_port")}`),c=Wt(String(i)).filter(({field:l})=>!/[SM]/.test(l("flags")));return{
-    before:Object.fromEntries(n),after:Object.fromEntries(r),slowLog:await H0(t,s.filter(d),a),latency:o.map(([l,u,p])=>({event:l,ageSeconds:a-u,ms:p})),hosts:await $i(
-    c,e),readers:Zl(c.map(Hp).filter(({bytes:l})=>l>0))}}async function Mv(t){let e=z(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
+    return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--key",i("key")]}function Av(t,e){return(0,Va.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,qa.join)(
+    t,n)).map(n=>({path:n,modifiedAt:(0,Va.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??0}))}var Ya=require("node:os"),eu=require("node:timers/promises");var xv=8e3,W0=128,Iv=/^(agent|sentinel|gateway)-|^diagnose$/;async function Tv(t,e){(0,Ya.setPriority)(Ya.constants.priority.PRIORITY_LOW);let n=["default",cp,...jt(
+    t).map(({name:i})=>i)],r=async i=>{let[a,d]=await Promise.all([U0(i,t),kv(i,"server",n)]);return e===0||a.after.role!=="slave"?{server:a,denials:d}:G0(i,new Map(
+    Object.entries(a.after)),e).then(c=>({server:a,denials:d,scan:c}),({message:c})=>({server:a,denials:d,problem:c}))},[s,o]=await Promise.all([t.hasServer?Mv(t,"r\
+    edis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?Mv(t,"sentinel",i=>kv(i,"Sentinel",n)).catch(()=>[]):[]]);return{...s,denials:[
+    ...s.denials,...o]}}async function Mv(t,e,n){let r={...Ga(t,e,"diagnostics"),connectTimeoutMs:xv},s=$t.open(r,{limits:ze,setup:[["CLIENT","SETNAME","diagnose"]]});
+    try{return await n(async(...o)=>{let i=await s.send(o,xv);if(i.kind!=="reply")throw new Error(Ne(i));return i.reply})}finally{s.close()}}async function U0(t,e){
+    let n=await Ov(t);await(0,eu.setTimeout)(3e3);let[r,s,o,i]=await Promise.all([Ov(t),t("SLOWLOG","GET",String(W0)),t("LATENCY","LATEST"),t("CLIENT","LIST")]),a=re(
+    r,"server_time_usec",0)/1e6,d=([,,,,l,u])=>!Iv.test(u)&&!l.endsWith(`:${r.get("master_port")}`),c=Wt(String(i)).filter(({field:l})=>!/[SM]/.test(l("flags")));return{
+    before:Object.fromEntries(n),after:Object.fromEntries(r),slowLog:await H0(t,s.filter(d),a),latency:o.map(([l,u,p])=>({event:l,ageSeconds:a-u,ms:p})),hosts:await Wi(
+    c,e),readers:Zl(c.map(Hp).filter(({bytes:l})=>l>0))}}async function Ov(t){let e=z(String(await t("INFO","all","debug")));return new Map([...e].filter(([n])=>!n.
     startsWith("errorstat_")||B0.test(n)))}var B0=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
     async function H0(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
     l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),S=m!==void 0&&typeof y=="number"?{name:Jl(m),bytes:y}:
-    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:Bd(u)}});return Promise.all(i)}async function Ov(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
-    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=Wt(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||to.some(d=>d===i);return!o||a||s(
-    "object")===ro||Pv.test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),
-    ageSeconds:Number(s("age-seconds"))}})}var V0=200,Tv=5,q0=1e3,kv=120;async function G0(t,e,n){let r=[...eo(e)].map(([a,d])=>({db:a,keys:d})),s=new Ql,o=performance.
+    void 0;return{command:p,key:S,ms:c/1e3,ageSeconds:n-d,host:Bd(u)}});return Promise.all(i)}async function kv(t,e,n){return(await t("ACL","LOG","32")).flatMap(r=>{
+    let s=d=>String(r.find((c,l)=>l%2===1&&r[l-1]===d)??""),[o]=Wt(s("client-info")),i=s("username"),a=/^(agent|replica):/.test(i)||ro.some(d=>d===i);return!o||a||s(
+    "object")===oo||Iv.test(o.field("name"))?[]:{process:e,reason:s("reason"),user:s("reason")!=="auth"||n.includes(i)?i:void 0,host:o.host,count:Number(s("count")),
+    ageSeconds:Number(s("age-seconds"))}})}var V0=200,_v=5,q0=1e3,Pv=120;async function G0(t,e,n){let r=[...no(e)].map(([a,d])=>({db:a,keys:d})),s=new Ql,o=performance.
     now()+n,i=!0;for(let[a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));
     let l="0";do{let u=performance.now(),[p,f]=await t("SCAN",l,"COUNT",String(V0)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,S]of f.entries())
     s.add(d,S,m[y]);l=p,await(0,eu.setTimeout)(performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:Td(e),isComplete:i}}function Jl(t){
-    return t.length>kv?`${t.slice(0,kv)}\u2026`:t}function Y0(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Ql=class{largest=[];patterns=new Map;add(e,n,r){
+    return t.length>Pv?`${t.slice(0,Pv)}\u2026`:t}function Y0(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Ql=class{largest=[];patterns=new Map;add(e,n,r){
     if(typeof r!="number")return;let s=Y0(n),o=this.patterns.size<q0||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(
-    o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[Tv-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Jl(n));this.largest=Zl([...d,{db:e,name:Jl(
+    o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[_v-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==Jl(n));this.largest=Zl([...d,{db:e,name:Jl(
     n),bytes:r}])}get result(){let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,
-    patterns:Zl(e)}}};function Zl(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,Tv)}var ww=require("node:path");var Ct=require("node:path");var Ka="temp-count.aof",_v="appendonly.aof.2.incr.aof",K0=`redis.log(redis.LOG_WARNING, '${nh} ' .. redis.call('INFO', 'keyspace'))`,X0=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
-    async function Cv({dataDir:t,runDir:e},n,r){let s=(0,Ct.join)(t,"redis"),o=[...n.match(X0)??[],`port 0
+    patterns:Zl(e)}}};function Zl(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,_v)}var bw=require("node:path");var Ct=require("node:path");var Ka="temp-count.aof",Nv="appendonly.aof.2.incr.aof",K0=`redis.log(redis.LOG_WARNING, '${nh} ' .. redis.call('INFO', 'keyspace'))`,X0=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
+    async function Lv({dataDir:t,runDir:e},n,r){let s=(0,Ct.join)(t,"redis"),o=[...n.match(X0)??[],`port 0
     unixsocket "${(0,Ct.join)(e,"count.sock")}"`,`dir "${s}"
     save ""
     appendonly yes
     appenddirname ${Ka}
-    `];return await Bt((0,Ct.join)(s,Ka),async i=>{await r.write(i);let a=[Sn,_v];await Q((0,Ct.join)(i,_v),Nv("EVAL",K0,"0")+Nv("SHUTDOWN","NOSAVE","NOW","FORCE")),
+    `];return await Bt((0,Ct.join)(s,Ka),async i=>{await r.write(i);let a=[Sn,Nv];await Q((0,Ct.join)(i,Nv),Cv("EVAL",K0,"0")+Cv("SHUTDOWN","NOSAVE","NOW","FORCE")),
     await Q((0,Ct.join)(i,he),jn({base:gn,increments:a})),await Q((0,Ct.join)(i,"redis.conf"),o.join(`
-    `))}),(0,Ct.join)(s,Ka,"redis.conf")}function Lv(t){return v.rm((0,Ct.join)(t,"redis",Ka),{recursive:!0,force:!0})}function Nv(...t){return`*${t.length}\r
+    `))}),(0,Ct.join)(s,Ka,"redis.conf")}function Dv(t){return v.rm((0,Ct.join)(t,"redis",Ka),{recursive:!0,force:!0})}function Cv(...t){return`*${t.length}\r
     ${t.map(e=>`$${e.length}\r
     ${e}\r
-    `).join("")}`}var Dv=require("node:path");var z0=/^format-(\d+)$/;async function Xa(t){let e=await v.readdir(t).catch(r=>{if(r.code==="ENOENT"||r.code==="ENOTDIR")return[];throw r}),n=Math.max(...e.map(
-    r=>Number(z0.exec(r)?.[1]??1)));return n>1?n:void 0}async function Fv(t){let e=(0,Dv.join)(t,`format-${1}`);v.existsSync(e)||await Oe(e,!0).catch(()=>{})}var Ja=require("node:fs/promises"),Qa=require("node:path"),Qv=require("node:timers/promises");var J0=3e3;async function dr({local:t,agentPort:e}){return ni({host:t,port:e,path:"/status?refresh",timeout:J0})}var Mn=require("node:path");var za=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(je+_r)),this.checksum=
-    Wv([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-_r).toString("latin1")),n=e?this.last.subarray(
-    0,-_r):this.last;if(n.at(-je-1)!==te.end&&!e)throw new G("the dump is truncated");Q0(n.subarray(-je),Wv([n.subarray(0,-je)],this.checksum))}};function Q0(t,e){if(!t.
-    every(r=>r===0)&&!t.equals(e))throw new G("the dump is damaged: its checksum does not match")}var Z0=0x95ac9329ac4bc9b5n,Os=8,cr=new Int32Array(Os*256),lr=new Int32Array(
-    Os*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^Z0:e>>1n;cr[t]=Number(e>>32n),lr[t]=Number(e&0xffffffffn)}for(let t=256;t<Os*256;t++){
-    let[e,n]=[cr[t-256],lr[t-256]];cr[t]=e>>>8^cr[n&255],lr[t]=(n>>>8|e<<24)^lr[n&255]}function jv(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function $v(t,e,n){
-    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function Wv(t,e=Buffer.alloc(
-    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+Os<=o.length;i+=Os){let a=n^jv(o,i),d=r^jv(o,i+4);n=$v(lr,a,d),r=$v(cr,a,d)}for(;i<
-    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^lr[a],r=r>>>8^cr[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var eP=6,tP=255;function*Uv(t){let e=eP;for(;e<t.length&&t[e]!==tP;){let{value:n,size:r}=nP(t,e);yield n,e+=r+rP(r)}}function nP(t,e){let n=t[e],r=(o,i)=>({value:t.
+    `).join("")}`}var Fv=require("node:path");var z0=/^format-(\d+)$/;async function Xa(t){let e=await v.readdir(t).catch(r=>{if(r.code==="ENOENT"||r.code==="ENOTDIR")return[];throw r}),n=Math.max(...e.map(
+    r=>Number(z0.exec(r)?.[1]??1)));return n>1?n:void 0}async function jv(t){let e=(0,Fv.join)(t,`format-${1}`);v.existsSync(e)||await Oe(e,!0).catch(()=>{})}var Ja=require("node:fs/promises"),Qa=require("node:path"),Zv=require("node:timers/promises");var J0=3e3;async function lr({local:t,agentPort:e}){return Xn({host:t,port:e,path:"/status?refresh",timeout:J0})}var Mn=require("node:path");var za=class{constructor(e){this.checksum=e}checksum;last=Buffer.alloc(0);add(e){let n=Buffer.concat([this.last,e]);return this.last=n.subarray(-(je+Cr)),this.checksum=
+    Uv([n.subarray(0,n.length-this.last.length)],this.checksum),e}check(){let e=/^[0-9a-f]{40}$/.test(this.last.subarray(-Cr).toString("latin1")),n=e?this.last.subarray(
+    0,-Cr):this.last;if(n.at(-je-1)!==te.end&&!e)throw new G("the dump is truncated");Q0(n.subarray(-je),Uv([n.subarray(0,-je)],this.checksum))}};function Q0(t,e){if(!t.
+    every(r=>r===0)&&!t.equals(e))throw new G("the dump is damaged: its checksum does not match")}var Z0=0x95ac9329ac4bc9b5n,Ps=8,ur=new Int32Array(Ps*256),pr=new Int32Array(
+    Ps*256);for(let t=0;t<256;t++){let e=BigInt(t);for(let n=0;n<8;n++)e=e&1n?e>>1n^Z0:e>>1n;ur[t]=Number(e>>32n),pr[t]=Number(e&0xffffffffn)}for(let t=256;t<Ps*256;t++){
+    let[e,n]=[ur[t-256],pr[t-256]];ur[t]=e>>>8^ur[n&255],pr[t]=(n>>>8|e<<24)^pr[n&255]}function $v(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function Wv(t,e,n){
+    return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function Uv(t,e=Buffer.alloc(
+    8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+Ps<=o.length;i+=Ps){let a=n^$v(o,i),d=r^$v(o,i+4);n=Wv(pr,a,d),r=Wv(ur,a,d)}for(;i<
+    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^pr[a],r=r>>>8^ur[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var eP=6,tP=255;function*Bv(t){let e=eP;for(;e<t.length&&t[e]!==tP;){let{value:n,size:r}=nP(t,e);yield n,e+=r+rP(r)}}function nP(t,e){let n=t[e],r=(o,i)=>({value:t.
     subarray(e+o,e+o+i),size:o+i}),s=(o,i)=>({value:Buffer.from(String(i)),size:o});if(n<128)return s(1,n);if(n<192)return r(1,n&63);if(n<224){let o=(n&31)<<8|t[e+1];
     return s(2,o>=4096?o-8192:o)}if(n<240)return r(2,(n&15)<<8|t[e+1]);if(n===240)return r(5,t.readUInt32LE(e+1));if(n===241)return s(3,t.readInt16LE(e+1));if(n===242)
     return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new G(`invalid listpack element pref\
-    ix ${n}`)}function rP(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var tu="vectorset",Hv="Delete or convert the key, or use the source's engine.",Bv="Load the module on the target. In a topology, add it to 'modules'.";function sP(t){
-    return JSON.stringify(t.toString("utf8",0,200))}function oP(t,e,n,r=Hv){return new Nr(`${t.name} cannot hold the key ${sP(e)}: it ${n}. ${r}`,e)}function Vv(t,e,n){
-    if(!(t.modules.filter(s=>s===tu==(e===tu)).length>0))throw n?oP(t,n,`has the module type ${e}`,e===tu?Hv:Bv):new Nr(`${t.name} cannot load global module data (s\
-    uch as search indexes) of type ${e}. ${Bv}`)}function*iP(t,e){let n=yield*t.byte();switch(n){case te.database:return{database:yield*t.length()};case te.expiresMs:return{expiresAt:yield*t.time()};case te.expires:
+    ix ${n}`)}function rP(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var tu="vectorset",Vv="Delete or convert the key, or use the source's engine.",Hv="Load the module on the target. In a topology, add it to 'modules'.";function sP(t){
+    return JSON.stringify(t.toString("utf8",0,200))}function oP(t,e,n,r=Vv){return new Lr(`${t.name} cannot hold the key ${sP(e)}: it ${n}. ${r}`,e)}function qv(t,e,n){
+    if(!(t.modules.filter(s=>s===tu==(e===tu)).length>0))throw n?oP(t,n,`has the module type ${e}`,e===tu?Vv:Hv):new Lr(`${t.name} cannot load global module data (s\
+    uch as search indexes) of type ${e}. ${Hv}`)}function*iP(t,e){let n=yield*t.byte();switch(n){case te.database:return{database:yield*t.length()};case te.expiresMs:return{expiresAt:yield*t.time()};case te.expires:
     return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case te.idle:return{idle:yield*t.length()};case te.frequency:return{frequency:yield*t.byte()};case te.function:
     return{library:yield*t.string()};case te.sizes:return yield*Lt(t,2),{};case te.slotInfo:return yield*Lt(t,3),{};case te.aux:return yield*t.skipString(),yield*t.
-    skipString(),{};case te.moduleData:{let r=yield*Yv(t);return e&&Vv(e,r),yield*Kv(t),{}}default:throw new Bn(`opcode ${n}`)}}var Gv=16,nu=8,aP=new Set([M.string,
+    skipString(),{};case te.moduleData:{let r=yield*Kv(t);return e&&qv(e,r),yield*Xv(t),{}}default:throw new Bn(`opcode ${n}`)}}var Yv=16,nu=8,aP=new Set([M.string,
     M.hashZipmap,M.listZiplist,M.setIntset,M.sortedSetZiplist,M.hashZiplist,M.hashListpack,M.sortedSetListpack,M.setListpack]);function*dP(t,e){if(aP.has(e))return yield*t.
     skipString();if(Jp.includes(e))return yield*lP(t,e,(n,r)=>r);switch(e){case M.list:case M.set:case M.listQuicklist:return yield*ru(t,yield*t.length());case M.hash:
     return yield*ru(t,2*(yield*t.length()));case M.sortedSetAsText:return yield*Jt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case M.
     sortedSet:return yield*Jt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case M.listQuicklist2:return yield*Jt(t,function*(){yield*t.length(),yield*t.skipString()});default:
     throw new Bn(`value type ${e}`)}}function*Jt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*Lt(t,e){for(let n=e;n>0;n--)yield*t.length()}function*ru(t,e){
-    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var cP="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Yv(t){
-    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>cP[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Kv(t){for(let e=yield*t.length();e!==0;e=
+    for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var cP="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*Kv(t){
+    let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>cP[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Xv(t){for(let e=yield*t.length();e!==0;e=
     yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(8);else if(e===5)yield*t.skipString();else throw new G(
     `invalid tag ${e} in a module's data`)}function*lP(t,e,n){yield*ru(t,2*(yield*t.length())),yield*Lt(t,3),e>=M.stream2&&(yield*n(M.stream2,Lt(t,5))),yield*Jt(t,()=>uP(
     t,e,n)),e>=M.stream4&&(yield*n(M.stream4,pP(t)))}function*uP(t,e,n){yield*t.skipString(),yield*Lt(t,2),e>=M.stream2&&(yield*n(M.stream2,Lt(t,1))),yield*Jt(t,function*(){
-    yield*t.skip(Gv+nu),yield*t.length()}),yield*Jt(t,function*(){yield*t.skipString(),yield*t.skip(nu),e>=M.stream3&&(yield*n(M.stream3,t.skip(nu))),yield*qv(t)}),
-    e>=M.stream5&&(yield*n(M.stream5,qv(t)))}function*qv(t){let e=yield*t.length();return yield*t.skip(Gv*e),e>0}function*pP(t){yield*Lt(t,2),yield*Jt(t,function*(){
+    yield*t.skip(Yv+nu),yield*t.length()}),yield*Jt(t,function*(){yield*t.skipString(),yield*t.skip(nu),e>=M.stream3&&(yield*n(M.stream3,t.skip(nu))),yield*Gv(t)}),
+    e>=M.stream5&&(yield*n(M.stream5,Gv(t)))}function*Gv(t){let e=yield*t.length();return yield*t.skip(Yv*e),e>0}function*pP(t){yield*Lt(t,2),yield*Jt(t,function*(){
     yield*t.skipString(),yield*Jt(t,function*(){yield*t.skipString(),yield*Lt(t,2)})}),yield*Lt(t,2)}var fP=[M.valkeyHashWithTtls,M.hashWithTtls,M.hashListpackWithTtls];
     function*mP(t,e,n){let r=e===M.valkeyHashWithTtls?0:yield*t.time();if(e===M.hashListpackWithTtls)return hP(yield*t.string(),n);let s=yield*t.length();n.count?.(
     s);for(let o=s;o>0;o--){let i=e===M.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),d=t.stringNow()??(yield*t.string());if(e===M.hashWithTtls)
-    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function hP(t,e){let n=[...Uv(t)];if(n.length%3!==0)throw new G("a hash has\
-     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var su=class extends jr{*skipString(){yield*(yield*this.
-    peek())===yP?this.string():super.skipString()}},yP=195;async function Xv(t,e){let n=new su,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){sc(yield*n.take(Tr));
+    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function hP(t,e){let n=[...Bv(t)];if(n.length%3!==0)throw new G("a hash has\
+     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var su=class extends Wr{*skipString(){yield*(yield*this.
+    peek())===yP?this.string():super.skipString()}},yP=195;async function zv(t,e){let n=new su,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){sc(yield*n.take(Nr));
     let a=0;for(let c=yield*n.peek();c!==te.end;c=yield*n.peek())c>=te.lowest?a+=yield*gP(n,c):(yield*SP(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
     n.position-1;if(d>je)throw new G("the end marker is not at the end");r={...r,isWholeDump:d===je}}let i=o();try{for await(let a of t)if(n.feed(Buffer.from(a)),i.
     next().done)break;return r}catch(a){if(!(a instanceof G||a instanceof Bn))throw a;return s}}function*gP(t,e){if(e!==te.sizes)return yield*iP(t),0;yield*t.skip(1);
-    let n=yield*t.length();return yield*t.length(),n}function*SP(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===M.module?(yield*Yv(t),yield*Kv(t)):
-    fP.includes(n)?yield*mP(t,n,{field:()=>{}}):yield*dP(t,n),t.position-e===3)throw new G("the dump is filled with zeros")}async function zv(t,e,n){let r=n.map(i=>({end:i,sharedBytes:Math.max(0,i.bytes-ko),bytes:0,isExact:!1})),s=({epoch:i,offset:a,bytes:d})=>{for(let c of r){let l=i-
-    c.end.epoch||a-c.end.offset;if(l<0)continue;let u=Math.max(0,d-ko),p=l===0||c.end.hasGap?Math.min(u,c.sharedBytes):0;c.sharedBytes-=p,c.bytes+=u-p,c.isExact||=l===
+    let n=yield*t.length();return yield*t.length(),n}function*SP(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===M.module?(yield*Kv(t),yield*Xv(t)):
+    fP.includes(n)?yield*mP(t,n,{field:()=>{}}):yield*dP(t,n),t.position-e===3)throw new G("the dump is filled with zeros")}async function Jv(t,e,n){let r=n.map(i=>({end:i,sharedBytes:Math.max(0,i.bytes-Io),bytes:0,isExact:!1})),s=({epoch:i,offset:a,bytes:d})=>{for(let c of r){let l=i-
+    c.end.epoch||a-c.end.offset;if(l<0)continue;let u=Math.max(0,d-Io),p=l===0||c.end.hasGap?Math.min(u,c.sharedBytes):0;c.sharedBytes-=p,c.bytes+=u-p,c.isExact||=l===
     0}},o=new Hn(e,s);for(let i of t)i.path?await o.scan(i.path,i):o.skip(i.end-i.start);return s(o.position),r.map(({bytes:i,isExact:a})=>({bytes:i,isExact:a}))}async function ou(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await ke(t,"",e),c=await wP(r),l=RP(t.path,s,n||e===void 0),u=[...i===
     void 0?[]:[`Damage: ${i}.`],...c.report,...l.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The files do not \
     show how up to date they are."],p=jn({base:gn,increments:[Sn]});return{report:u,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(l.unreadableBytes??
-    0),hasAllCommands:l.unreadableBytes===0&&!s.some(({isAltered:f})=>f),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,writesAfter:f=>zv(l.parts,e,f),async write(f){
-    await Q((0,Mn.join)(f,gn),Jv(c)),await Q((0,Mn.join)(f,Sn),Jv(l)),await Q((0,Mn.join)(f,he),p)}}}async function*Jv({pieces:t}){for(let e of t)yield*Buffer.isBuffer(
+    0),hasAllCommands:l.unreadableBytes===0&&!s.some(({isAltered:f})=>f),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,writesAfter:f=>Jv(l.parts,e,f),async write(f){
+    await Q((0,Mn.join)(f,gn),Qv(c)),await Q((0,Mn.join)(f,Sn),Qv(l)),await Q((0,Mn.join)(f,he),p)}}}async function*Qv({pieces:t}){for(let e of t)yield*Buffer.isBuffer(
     e)?[e]:at(e.path,e)}async function wP(t){if(t===void 0)return{pieces:Qd(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,Mn.basename)(
     t),{size:n}=await v.stat(t);if(await bP(t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=at(t,{start:0,
-    end:await lo(t)}),{end:s,keys:o,announcedKeys:i,isWholeDump:a}=await Xv(r,n);if(o===0)return{pieces:Qd(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat(
+    end:await po(t)}),{end:s,keys:o,announcedKeys:i,isWholeDump:a}=await zv(r,n);if(o===0)return{pieces:Qd(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat(
     [Buffer.of(te.end),Buffer.alloc(je)]),c=a?`all ${o} keys are readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys \
     are readable. MISSING: ${i-o} keys, and all databases after byte ${s}.`,l=Math.max(n-s-d.length,Math.round((i-o)*(s/o+25)),0);return{pieces:[{path:t,start:0,end:s},
     d],report:[`${e}: ${c}`],unreadableBytes:l}}async function bP(t,e){let n=new za(Buffer.alloc(je));for await(let r of at(t,{start:0,end:e}))n.add(r);try{return n.
     check(),!0}catch(r){if(r instanceof G)return!1;throw r}}function RP(t,e,n){let r=[],s=[],o=[],i=!1,a=0;for(let{name:d,size:c,readable:l,hasGap:u,isAltered:p,lostBytes:f,
     end:m}of e){let y=(0,Mn.join)(t,d),S=n?l.slice(0,1):l,w=i?[]:S.filter(R=>R.start<R.end);for(let R of w)r.push(...R.start>0?[af]:[],{path:y,...R});let A=Math.max(
-    c,m+f),b=[{end:0},...w].map((R,O)=>({start:R.end,end:w[O]?.start??A})).filter(R=>R.start<R.end&&R.end-R.start!==Oo.length);s.push(...[...b,...w.map(R=>({path:y,
+    c,m+f),b=[{end:0},...w].map((R,O)=>({start:R.end,end:w[O]?.start??A})).filter(R=>R.start<R.end&&R.end-R.start!==Po.length);s.push(...[...b,...w.map(R=>({path:y,
     ...R}))].sort((R,O)=>R.start-O.start)),a+=b.reduce((R,O)=>R+O.end-O.start,0);for(let R of b)o.push(`${d}: MISSING: the writes in bytes ${R.start} to ${R.end} of\
      ${A}.`);p&&!u?o.push(`${d}: ALTERED: the checksum does not match, so at least one write is wrong.`):b.length===0&&o.push(`${d}: intact.`),i||=n&&b.length>0}return{
-    pieces:r,parts:s,report:o,unreadableBytes:a}}var EP=1.5,ks=100,AP=3e3;async function He(t){let{known:e,memory:n,...r}=Qi(await dr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
+    pieces:r,parts:s,report:o,unreadableBytes:a}}var EP=1.5,Is=100,AP=3e3;async function He(t){let{known:e,memory:n,...r}=nr(await lr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
     volume yet. See its log.");let{phase:s}=r.incarnation;return{...r,known:e,own:n?.member.report,peers:Object.values(e.agents).map(({report:o})=>o),info:e.server.
-    state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function Zv(t,e){let n=await He(t),r=({info:s})=>s?.linkUp&&
-    s.offset<e;for(let s=0;r(n)&&s<AP;s+=ks)await(0,Qv.setTimeout)(ks),n=await He(t);return n}async function Za(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=xP(
-    t,e),d=a?await MP(t,a):await OP(t,e,n),c=d?.epoch?{...d,lineage:r.epochRecord?.term.lineage}:void 0,l=(0,Qa.join)(t.dataDir,"redis"),u=(await zn(l)).map(async({
-    name:f})=>({name:f,bytes:await rs(l,[f])})),p=s?.term.isWritable?"master":"head";return{state:Wo(JSON.stringify([c,i,o.map(({ordinal:f})=>f)])),server:s?.isLeading?
+    state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function ew(t,e){let n=await He(t),r=({info:s})=>s?.linkUp&&
+    s.offset<e;for(let s=0;r(n)&&s<AP;s+=Is)await(0,Zv.setTimeout)(Is),n=await He(t);return n}async function Za(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=xP(
+    t,e),d=a?await MP(t,a):await OP(t,e,n),c=d?.epoch?{...d,lineage:r.epochRecord?.term.lineage}:void 0,l=(0,Qa.join)(t.dataDir,"redis"),u=(await Jn(l)).map(async({
+    name:f})=>({name:f,bytes:await os(l,[f])})),p=s?.term.isWritable?"master":"head";return{state:Bo(JSON.stringify([c,i,o.map(({ordinal:f})=>f)])),server:s?.isLeading?
     p:r.server.state==="running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:c,kept:await Promise.all(u)}}function xP({
     ordinal:t},{known:e,own:n,info:r}){let{epochRecord:s,server:o}=e;if(!s||!r||r.loading||o.run===void 0)return;let{epoch:i=0,stream:a,file:d}=n?.position??sn(s,t,
     {run:o.run,info:r})??{};if(!(!a||r.streamOffset===void 0&&!s.term.isWritable))return{epoch:i,stream:a,isLive:!0,mark:d?.epoch===i?d:void 0,keys:r.keys,findings:[]}}
-    async function MP({dataDir:t},e){let n=await Br(t,await ce(t)).catch(()=>{});return{...e,sourceMark:n}}async function OP(t,{known:{epochRecord:e},own:n,info:r},s){
-    let o=await tw(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await kP(t.dataDir,a),u={file:c,received:l,isOutdated:!1,
+    async function MP({dataDir:t},e){let n=await Vr(t,await ce(t)).catch(()=>{});return{...e,sourceMark:n}}async function OP(t,{known:{epochRecord:e},own:n,info:r},s){
+    let o=await nw(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await kP(t.dataDir,a),u={file:c,received:l,isOutdated:!1,
     isSynced:!1},p=e?Ye(e,t.ordinal,u).received:l,f=d.isDamaged||!i.there||n?.position?.isUnreadable,m=r&&!r.loading&&!r.hasStoppedAof&&!f,y=Math.max(1,e?.term.isWritable?
     e.term.epoch:0),S=a.format==="snapshot"?i.position.offset:0,w=i.repair==="shortened"&&i.fault===void 0;return{epoch:p?.epoch??c?.epoch??y,stream:p&&{id:p.id,offset:p.
-    offset,since:p.since,bounds:p.bounds},sourceMark:p&&await Br(t.dataDir,a),mark:p?void 0:c??(S>0?{offset:S,bytes:0}:void 0),idleFrom:d.idleFrom,incarnation:Gt(t.
+    offset,since:p.since,bounds:p.bounds},sourceMark:p&&await Vr(t.dataDir,a),mark:p?void 0:c??(S>0?{offset:S,bytes:0}:void 0),idleFrom:d.idleFrom,incarnation:Gt(t.
     dataDir)?.id,forcedIn:e?.term.forcedIn,keys:m?r.keys:void 0,lastWrite:i.repair?void 0:await PP(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,
-    hasAllCommands:d.hasAllCommands,findings:[...w?["MISSING: the writes at the end of a file."]:[],...ew(d)]}}async function kP(t,e){if(!yn(t))return;let n=await ke(
-    e,""),r=n.increments.map(s=>s.hasGap?{...s,end:s.size}:s);return No(t,{...n,increments:r})}function ew({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.
-    test(e))}async function tw({dataDir:t,persistent:e,snapshots:n},{stopsAtDamage:r}){let s=new Gn(t,e,n),o=Gt(t)?.id,{data:i}=await s.read("",void 0,o),a=i.there?
-    await ce(t):s.damagedSource();return a&&{data:i,source:a,plan:await ou(a,nw(t),r)}}function nw(t){let e=Gt(t);return Co(e)??e?.id}async function ur(t,e){let{dataDir:n}=t;
-    if(e.copy!==void 0)return ou(await kf(n,e.copy),nw(n),e.stopsAtDamage);let r=await tw(t,e);if(!r)throw new Error("This server has no data files.");return r.plan}
+    hasAllCommands:d.hasAllCommands,findings:[...w?["MISSING: the writes at the end of a file."]:[],...tw(d)]}}async function kP(t,e){if(!yn(t))return;let n=await ke(
+    e,""),r=n.increments.map(s=>s.hasGap?{...s,end:s.size}:s);return Lo(t,{...n,increments:r})}function tw({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.
+    test(e))}async function nw({dataDir:t,persistent:e,snapshots:n},{stopsAtDamage:r}){let s=new Gn(t,e,n),o=Gt(t)?.id,{data:i}=await s.read("",void 0,o),a=i.there?
+    await ce(t):s.damagedSource();return a&&{data:i,source:a,plan:await ou(a,rw(t),r)}}function rw(t){let e=Gt(t);return Do(e)??e?.id}async function fr(t,e){let{dataDir:n}=t;
+    if(e.copy!==void 0)return ou(await kf(n,e.copy),rw(n),e.stopsAtDamage);let r=await nw(t,e);if(!r)throw new Error("This server has no data files.");return r.plan}
     async function PP({format:t,path:e}){let n=t==="snapshot"?void 0:(await St(e)).increments.at(-1);return(await(0,Ja.stat)((0,Qa.join)(e,n??""))).mtime.toISOString()}
-    async function rw(t,e){let n=await ur(t,e),r=await(0,Ja.readFile)((0,Qa.join)(t.configDir,"redis.conf"),"utf8"),s=await Cv(t,r,n),{known:o,info:i,workload:a}=await He(
+    async function sw(t,e){let n=await fr(t,e),r=await(0,Ja.readFile)((0,Qa.join)(t.configDir,"redis.conf"),"utf8"),s=await Lv(t,r,n),{known:o,info:i,workload:a}=await He(
     t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The server is loading its data.");let d=t.memory-EP*(a?.usedMemory??t.memory);return{
-    command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:ew(n)}}var rd=require("node:fs"),dw=require("node:path"),du=require("node:timers/promises");var iw=require("node:timers/promises");var ed=require("node:crypto");function td(t,e){return(0,ed.createHmac)("sha256",e).update(t).digest("hex")}function sw(t,e,n){return td(`switchover ${t} ${e}`,n)}
+    command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:tw(n)}}var rd=require("node:fs"),cw=require("node:path"),du=require("node:timers/promises");var aw=require("node:timers/promises");var ed=require("node:crypto");function td(t,e){return(0,ed.createHmac)("sha256",e).update(t).digest("hex")}function ow(t,e,n){return td(`switchover ${t} ${e}`,n)}
     function iu(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,ed.timingSafeEqual)(n,r)}var IP=1e4;async function nd(t,...e){let n=await Xe(t,e,IP);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${Ne(n)}`)}
-    async function Ps(t){return ip(String(await nd(t,"INFO")))}var zY=64*1024;var tK=2**20;var ow=100,TP=6e4;async function aw(t){let e=await Ps(t);await Na(()=>nd(t,"BGSAVE"),{delayMs:ow,timeoutMs:TP});let n=await Ps(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Ps(
-    t))await(0,iw.setTimeout)(ow);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var cw=3e4,au="another recovery is running on this server.";function be(t){return new Error(`Nothing was done, because ${t}`)}async function lw(t,e,n){let r=await He(
+    async function Ts(t){return ip(String(await nd(t,"INFO")))}var QY=64*1024;var rK=2**20;var iw=100,TP=6e4;async function dw(t){let e=await Ts(t);await Na(()=>nd(t,"BGSAVE"),{delayMs:iw,timeoutMs:TP});let n=await Ts(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Ts(
+    t))await(0,aw.setTimeout)(iw);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var lw=3e4,au="another recovery is running on this server.";function be(t){return new Error(`Nothing was done, because ${t}`)}async function uw(t,e,n){let r=await He(
     t),{own:s,known:o,isWritable:i,isCandidate:a}=r,{state:d,data:c}=await Za(t,r,n);if(d!==e)throw be("the data or the set of running pods has changed. Run the com\
-    mand again.");if(i&&!a&&(NP(r)||o.server.state!=="waiting"))throw be("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&Vr(s,Is(r).slice(
-    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await ur(t,n):void 0;return pw(t,r,u,!c)}async function uw(t,e){if(!t.persistent)
-    throw be("a topology without persistence cannot keep its current data.");let n=await He(t),r=await ur(t,e);if(t.snapshots&&n.info?.keys&&!await aw(Ga(t,"redis",
-    "agent")))throw be("the server could not save its current data. Free space on its volume.");return pw(t,n,r,!1)}async function pw(t,e,n,r){let{runDir:s,dataDir:o}=t,
-    i=()=>(0,rd.existsSync)(We(s));if(i())throw be(au);e.own?.server==="recovering"?await cu(t):await mw(t,e);let a=Math.max(0,...Is(e).map(({term:c})=>c.epoch));await(n?
-    _P(t,n,a):Fo(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!Yf(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
-    void 0}))throw be(au);if(e.isWritable)return a;if(await vw(t,({own:c})=>c?.hasOverride||!i()),!i())throw be("the data or the set of running pods has changed. Ru\
-    n the command again.");return a}function _P(t,e,n){return Wf(t.dataDir,async r=>{if(await e.write(r),fw(await He(t),n)!==void 0)throw be("a master was elected i\
-    n the meantime. Run the command again.");if((0,rd.existsSync)(We(t.runDir)))throw be(au)})}function fw(t,e){return Is(t).map(({term:r})=>r).find(r=>r.isWritable&&
-    r.epoch>e&&r.master!==void 0)?.master}function NP(t){return Is(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function Is({own:t,peers:e}){return t?[t,...e.filter(
-    n=>gt(n,t.term.lineage))]:[]}async function mw(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await gv(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
-    servers.length,"agents"];if(!(s>o/2))throw be(`only ${s} of ${o} ${i} reply, and a promotion needs a majority. Start the other pods, if necessary with empty vol\
-    umes.`)}async function hw(t){(await He(t)).incarnation?.phase==="receiving"&&H(We(t.runDir))}async function yw(t,e,n){let r=performance.now()+(n?0:cw);for(let s=!0;s;await(0,du.setTimeout)(
-    ks)){s=(0,rd.existsSync)(We(t.runDir))||performance.now()<r;let o=await He(t),i=fw(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(
+    mand again.");if(i&&!a&&(NP(r)||o.server.state!=="waiting"))throw be("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&Gr(s,_s(r).slice(
+    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await fr(t,n):void 0;return fw(t,r,u,!c)}async function pw(t,e){if(!t.persistent)
+    throw be("a topology without persistence cannot keep its current data.");let n=await He(t),r=await fr(t,e);if(t.snapshots&&n.info?.keys&&!await dw(Ga(t,"redis",
+    "agent")))throw be("the server could not save its current data. Free space on its volume.");return fw(t,n,r,!1)}async function fw(t,e,n,r){let{runDir:s,dataDir:o}=t,
+    i=()=>(0,rd.existsSync)(We(s));if(i())throw be(au);e.own?.server==="recovering"?await cu(t):await hw(t,e);let a=Math.max(0,..._s(e).map(({term:c})=>c.epoch));await(n?
+    _P(t,n,a):$o(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!Yf(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
+    void 0}))throw be(au);if(e.isWritable)return a;if(await ww(t,({own:c})=>c?.hasOverride||!i()),!i())throw be("the data or the set of running pods has changed. Ru\
+    n the command again.");return a}function _P(t,e,n){return Wf(t.dataDir,async r=>{if(await e.write(r),mw(await He(t),n)!==void 0)throw be("a master was elected i\
+    n the meantime. Run the command again.");if((0,rd.existsSync)(We(t.runDir)))throw be(au)})}function mw(t,e){return _s(t).map(({term:r})=>r).find(r=>r.isWritable&&
+    r.epoch>e&&r.master!==void 0)?.master}function NP(t){return _s(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function _s({own:t,peers:e}){return t?[t,...e.filter(
+    n=>gt(n,t.term.lineage))]:[]}async function hw(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await Sv(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
 immutable: true
 ---
 apiVersion: v1
@@ -2159,48 +2157,51 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application-agent-e5d07751
+  name: application-agent-c36bdcc3
 data:
   agent.cjs.part3: |
-    "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function gw(t,e){let n=await He(t),{phase:r,attached:s,
-    load:o}=n.incarnation??{},i=Is(n).some(a=>a!==n.own&&(a.isLeading||a.isPreparing));if(r!=="receiving"||i)throw be("the topology is changing its head or its phas\
+    servers.length,"agents"];if(!(s>o/2))throw be(`only ${s} of ${o} ${i} reply, and a promotion needs a majority. Start the other pods, if necessary with empty vol\
+    umes.`)}async function yw(t){(await He(t)).incarnation?.phase==="receiving"&&H(We(t.runDir))}async function gw(t,e,n){let r=performance.now()+(n?0:lw);for(let s=!0;s;await(0,du.setTimeout)(
+    Is)){s=(0,rd.existsSync)(We(t.runDir))||performance.now()<r;let o=await He(t),i=mw(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(
+    "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function Sw(t,e){let n=await He(t),{phase:r,attached:s,
+    load:o}=n.incarnation??{},i=_s(n).some(a=>a!==n.own&&(a.isLeading||a.isPreparing));if(r!=="receiving"||i)throw be("the topology is changing its head or its phas\
     e. Run the command again.");if(s)throw be("a mover, a bridge or a restore Job is still attached. Use 'cdkrs cutover' or 'cdkrs promote', or stop that pod and wa\
     it 30 s.");if(o&&o.state!=="complete"&&!e){let a=o.problem===void 0?"":` (${o.problem})`;throw be(`the copy of ${o.source} is incomplete${a}. Add --incomplete t\
-    o use the partial data.`)}await mw(t,n),await Sw(t,({incarnation:a})=>a?.phase!=="receiving")}async function cu(t){let e=({own:n})=>n?.server!=="recovering";if(e(
-    await He(t)))throw be("this pod is not waiting for the other agents' reports.");await Sw(t,e)}async function Sw(t,e){let n=(0,dw.join)(t.runDir,"promote");q(n,""),
-    await vw(t,e).finally(()=>H(n))}async function vw(t,e){let n=performance.now()+cw;for(;!e(await He(t));){if(performance.now()>n)throw be("the agent has not acce\
-    pted the request. See its log.");await(0,du.setTimeout)(ks)}}async function bw(t,e){let[n="",r]=e.filter(a=>!a.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>Za(t,await Zv(t,Number(
-    r??0)),s),"count-writes":async()=>(await ur(t,s)).writesAfter(JSON.parse(`${r}`)),"prepare-count":()=>rw(t,{...s,copy:r}),"end-count":()=>Lv(t.dataDir),choose:()=>lw(
-    t,`${r}`,s),restore:()=>uw(t,{...s,copy:`${r}`}),withdraw:()=>hw(t),result:()=>yw(t,Number(r),e.includes("--chosen")),"end-import":()=>gw(t,e.includes("--incomp\
+    o use the partial data.`)}await hw(t,n),await vw(t,({incarnation:a})=>a?.phase!=="receiving")}async function cu(t){let e=({own:n})=>n?.server!=="recovering";if(e(
+    await He(t)))throw be("this pod is not waiting for the other agents' reports.");await vw(t,e)}async function vw(t,e){let n=(0,cw.join)(t.runDir,"promote");q(n,""),
+    await ww(t,e).finally(()=>H(n))}async function ww(t,e){let n=performance.now()+lw;for(;!e(await He(t));){if(performance.now()>n)throw be("the agent has not acce\
+    pted the request. See its log.");await(0,du.setTimeout)(Is)}}async function Rw(t,e){let[n="",r]=e.filter(a=>!a.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>Za(t,await ew(t,Number(
+    r??0)),s),"count-writes":async()=>(await fr(t,s)).writesAfter(JSON.parse(`${r}`)),"prepare-count":()=>sw(t,{...s,copy:r}),"end-count":()=>Dv(t.dataDir),choose:()=>uw(
+    t,`${r}`,s),restore:()=>pw(t,{...s,copy:`${r}`}),withdraw:()=>yw(t),result:()=>gw(t,Number(r),e.includes("--chosen")),"end-import":()=>Sw(t,e.includes("--incomp\
     lete")),admit:()=>cu(t),delete:()=>CP(t,`${r}`)};if(!Object.hasOwn(o,n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);let[i]=Ot({unmet:{
     newerFormat:await Xa(t.dataDir)}});if(i)throw new Error(`${i.message} Apply the newer release first.`);return await o[n]?.()??{}}async function CP({dataDir:t},e){
-    if(!(await zn((0,ww.join)(t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await Rt(t,e)}var Ew=require("node:crypto"),Aw=require("node:path"),xw=require("node:timers/promises");async function Mw(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Ew.randomUUID)(),
-    o=(0,Aw.join)(t.runDir,Xs);if(!zs(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
-    now();for(;performance.now()-i<4e4;){await(0,xw.setTimeout)(250);let d=(await dr(t).then(Qi,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
+    if(!(await Jn((0,bw.join)(t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await Rt(t,e)}var Aw=require("node:crypto"),xw=require("node:path"),Mw=require("node:timers/promises");async function Ow(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,Aw.randomUUID)(),
+    o=(0,xw.join)(t.runDir,Js);if(!Qs(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
+    now();for(;performance.now()-i<4e4;){await(0,Mw.setTimeout)(250);let d=(await lr(t).then(nr,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
     now()-i>5e3&&I(o)?.includes(s))return H(o),{id:s,outcome:"refused",reason:"the agent did not read the request in time"}}throw new Error(`The agent reported no r\
     esult within ${4e4/1e3} s. It may have been restarted.`)}var sd=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
     this.real())-this.stalledMs}realNow(){return this.real()}wallClockOffset(){let e=this.real(),n=Date.now()-e;return this.real()-e<50?n:void 0}expect(e){this.due=
     e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),
-    e}};function Ow(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Vu(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Wo(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var lu=require("node:timers/promises");function kw(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var DP=32,FP=kw("agent",process.stderr);function Ie(t){FP({event:t.name,...t.fields,message:Yp(t)})}var od=class{constructor(e,n=Ie){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
+    e}};function kw(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Vu(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Bo(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var lu=require("node:timers/promises");function Pw(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
+    `)}}var DP=32,FP=Pw("agent",process.stderr);function Ie(t){FP({event:t.name,...t.fields,message:Yp(t)})}var od=class{constructor(e,n=Ie){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
     waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<
     wa)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.size>DP&&i!==void 0&&this.loggedAt.delete(i),this.emit(g(r,{},
-    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var Pw=500,jP="the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password \
+    n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var Iw=500,jP="the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password \
     within two minutes",$P="the internal password is missing. Create the Secret of internalSecret (NAME-internal-auth by default) with the keys 'password' and 'veri\
-    fication'. With standbyOf, copy it from the other site";async function Iw(t,e){for(let{id:n,file:r}of t.users.filter(({name:s})=>s==="default"))await _w(r,jP,e,
-    ({value:s})=>s??t.hashesOf(n)[0])}function Tw(t,e){let n=r=>Ft.load(t.passwordsDir,r);return _w(t.internalPasswordFile,$P,e,n)}async function _w(t,e,n,r){for(;;){
-    let s=_e(t),o=r(s);if(o!==void 0)return o;s.missing?n.set("agent",e):n.set("agent",`password: ${s.fault}`,"error"),await(0,lu.setTimeout)(Pw)}}async function Nw(t,e){
-    let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=tr(n.dir,Zn(t,n));if(o)return t.exporter!==void 0&&Ze(t)&&!Ay(o,s)&&Ie(W(`certifica\
-    te: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new xi({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"e\
-    rror"),await(0,lu.setTimeout)(Pw)}}var Bw=require("node:timers/promises");function F(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ve(t,e,n){return{...F(t,e,n),type:"counter"}}function uu(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
+    fication'. With standbyOf, copy it from the other site";async function Tw(t,e){for(let{id:n,file:r}of t.users.filter(({name:s})=>s==="default"))await Nw(r,jP,e,
+    ({value:s})=>s??t.hashesOf(n)[0])}function _w(t,e){let n=r=>Ft.load(t.passwordsDir,r);return Nw(t.internalPasswordFile,$P,e,n)}async function Nw(t,e,n,r){for(;;){
+    let s=_e(t),o=r(s);if(o!==void 0)return o;s.missing?n.set("agent",e):n.set("agent",`password: ${s.fault}`,"error"),await(0,lu.setTimeout)(Iw)}}async function Cw(t,e){
+    let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=rr(n.dir,er(t,n));if(o)return t.exporter!==void 0&&Ze(t)&&!Oy(o,s)&&Ie(W(`certifica\
+    te: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new Mi({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"e\
+    rror"),await(0,lu.setTimeout)(Iw)}}var Hw=require("node:timers/promises");function F(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ve(t,e,n){return{...F(t,e,n),type:"counter"}}function uu(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
     ([a,d,c=""])=>`${t}${r}${c}${WP(a)} ${d}`)]).join(`
     `)}
     `}function Qt(t){return t?1:0}function WP(t){let e=Object.entries(t).map(([n,r])=>`${n}="${UP(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function UP(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function Cw(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=D(e,i-me);return uu("redis_sentinel_agent_",[Dw(),Fw(o),...o.workload?
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function Lw(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=D(e,i-me);return uu("redis_sentinel_agent_",[Fw(),jw(o),...o.workload?
     HP(o.workload):[],...e.plan.hasServer?VP(t):[],...BP(e.incarnation?.record),F("sentinels_reachable","Number of Sentinels that have reported a master in the last\
      five seconds.",d.answered),F("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",d.master===void 0?0:d.votes),
-    F("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...jw(GP(t)),F("last_switchover_seconds","How long writes were\
+    F("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...$w(GP(t)),F("last_switchover_seconds","How long writes were\
      paused in the last switchover.",id(n.switchover.lastMs)),Ve("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.
     failovers),F("last_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?[[{reason:r.
     lastFailover.reason},r.lastFailover.at/1e3]]:[]),F("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",id(n.failover.
@@ -2208,17 +2209,17 @@ data:
     d. This time does not count towards timeouts.",s.stalledMs/1e3),F("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/1e3),Ve(
     "decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),F("certificate_expires_timest\
     amp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),F("resident_memory_bytes","Resident memory of the agent.",process.
-    memoryUsage.rss())])}function Lw(t,e,n){return uu("redis_sentinel_agent_",[Dw(),Fw(t),...jw([...e].map($w(n)))])}function Dw(){return F("build_info","Always 1. \
+    memoryUsage.rss())])}function Dw(t,e,n){return uu("redis_sentinel_agent_",[Fw(),jw(t),...$w([...e].map(Ww(n)))])}function Fw(){return F("build_info","Always 1. \
     The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function BP(t){return[F("phase","1 for the topology's current phase (such as ac\
-    tive), otherwise 0. Read from this pod's volume.",Jo.map(e=>[{phase:e},Qt(t?.phase===e)])),F("load_failed","Whether importing the topology's data has failed.",Qt(
-    t?.phase==="receiving"&&t.load?.state==="failed"))]}function Fw(t){let e=new Map(Ot(t).map(({type:n,reason:r})=>[n,r]));return F("condition","Whether the condit\
+    tive), otherwise 0. Read from this pod's volume.",Zo.map(e=>[{phase:e},Qt(t?.phase===e)])),F("load_failed","Whether importing the topology's data has failed.",Qt(
+    t?.phase==="receiving"&&t.load?.state==="failed"))]}function jw(t){let e=new Map(Ot(t).map(({type:n,reason:r})=>[n,r]));return F("condition","Whether the condit\
     ion in the type label is true for this pod. If so, the reason label names the cause.",Cc.map(n=>[{type:n,reason:e.get(n)??""},Qt(e.has(n))]))}function HP({usedMemory:t,
     maxmemory:e,clients:n,counters:r}){return[F("server_memory_used_bytes","Memory that counts towards maxmemory.",t),F("server_maxmemory_bytes","The maxmemory sett\
     ing of the server.",e),F("server_clients","Number of connections that count towards maxclients.",n),Ve("server_commands_total","Number of commands that the serv\
     er has executed.",r.commands),Ve("server_command_seconds_total","Time spent executing commands.",r.commandSeconds),Ve("server_cpu_seconds_total","CPU time of th\
     e server's main thread.",r.cpuSeconds),Ve("server_errors_total","Number of error replies.",r.errors),Ve("server_evicted_keys_total","Number of keys evicted beca\
     use of maxmemory.",r.evictedKeys),Ve("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was \
-    exceeded.",oi.map(s=>[{limit:s},r[s]]))]}function VP({observed:t,memory:e,counters:n,facts:r,now:s}){let{volume:o,clockAheadMs:i,memoryLimit:a}=r,d=P($(t),s-me);
+    exceeded.",ii.map(s=>[{limit:s},r[s]]))]}function VP({observed:t,memory:e,counters:n,facts:r,now:s}){let{volume:o,clockAheadMs:i,memoryLimit:a}=r,d=P($(t),s-me);
     return[F("server_up","Whether the server of this pod replies.",Qt(d!==void 0)),F("server_role","1 if this pod's server has the role in the role label, otherwise\
      0.",[[{role:"master"},Qt(d?.role==="master")],[{role:"replica"},Qt(d?.role==="replica")]]),F("server_master_since_timestamp_seconds","Unix time at which this a\
     gent first observed the server of this pod as master.",id(n.masterSince)),F("server_link_up","Whether the replica is connected to its master.",Qt(d?.role==="rep\
@@ -2229,138 +2230,138 @@ data:
     tes","Free space on the data volume.",o?.available)]}function qP(t,e){if(e?.role!=="master")return[];let n=t.replicas.filter(({isOnline:s})=>s),r=s=>n.map(o=>[{
     ordinal:String(o.ordinal)},s(o)]);return[F("replicas_in_sync","Number of connected replicas whose lag is within the limit.",n.filter(({isAcknowledging:s,isLagging:o})=>s&&
     !o).length),F("replica_lag_seconds","Age of the oldest write that each replica lacks.",r(({lagMs:s})=>s/1e3)),F("replica_behind_bytes","Bytes of the replication\
-     stream that each replica has not acknowledged.",r(s=>Math.max(0,e.offset-s.offset)))]}function jw(t){return[F("waiting","1 for each component of this pod that \
+     stream that each replica has not acknowledged.",r(s=>Math.max(0,e.offset-s.offset)))]}function $w(t){return[F("waiting","1 for each component of this pod that \
     is waiting, with the reason as a label.",t.map(([e])=>[e,1])),F("waiting_seconds","How long a component of this pod has been waiting. A change of reason does no\
-    t reset it.",t)]}function GP({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map($w(n))}function $w(t){return([e,{reason:n,
-    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function id(t){return t===void 0?void 0:t/1e3}function Ww(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return YP(t,e);if(t==="sentinel")return Zt(JP(e,r));let o=Zt(XP(e,r));
+    t reset it.",t)]}function GP({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(Ww(n))}function Ww(t){return([e,{reason:n,
+    since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function id(t){return t===void 0?void 0:t/1e3}function Uw(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return YP(t,e);if(t==="sentinel")return Zt(JP(e,r));let o=Zt(XP(e,r));
     return o?{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"}:t==="redis"?Zt(zP(e,n)):t==="master"?QP(e,n,r):ZP(e,n,r)}function YP(t,e){let{plan:n,servers:r}=e;
     if(t==="sentinel"||t==="replica"&&KP(e))return;if(t!=="redis")return Ua;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:Zt(`the server does n\
     ot reply (${s})`)}function KP(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?
-    !1:!n.loading&&(Eo(n)||lt(t))}function XP({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
+    !1:!n.loading&&(xo(n)||lt(t))}function XP({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
     "answered")return`the server does not reply (${r?.contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>me)return`the server has not replied for ${Math.round((n-o)/
     1e3)} s`;if(s.loading)return"the server is loading data from disk or from a full sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving \
     a full sync":void 0:`the replica has no link to its master ${s.master}`}function zP({plan:t,servers:e},{member:n}){let r=e.get(t.me)?.info;return!t.isDurable||r?.
     role!=="replica"?void 0:r.isOnDisk===!1?"the replica has not written its data to disk yet":n.report?.replication?.lagging.includes(t.ordinal)?"the lag exceeds m\
     axLag":void 0}function JP({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.contact!==
     "answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>me?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===
-    ""?"the Sentinel reports no master":void 0}function QP(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return pr("the server is a replica");if(ha(
-    e.switchover))return pr("a switchover is in progress");if(e.member.isDeposed)return pr("another master is being elected");let s=D(t,n-me),o=T(r.sentinels.length);
+    ""?"the Sentinel reports no master":void 0}function QP(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return mr("the server is a replica");if(ha(
+    e.switchover))return mr("a switchover is in progress");if(e.member.isDeposed)return mr("another master is being elected");let s=D(t,n-me),o=T(r.sentinels.length);
     if(s.answered<o)return Zt(`${s.answered} of ${r.sentinels.length} Sentinels reply, and ${o} are required`);if(s.master===void 0)return Zt("the Sentinels report \
-    two masters");if(s.master!==r.me)return pr(`the Sentinels report ${s.master} as master`);if(!(s.votes>=o))return Zt(`only ${s.votes} of ${r.sentinels.length} Se\
-    ntinels report this server as master`)}function ZP(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return pr("the server is the master");
-    if(e.member.report?.replication?.lagging.includes(r.ordinal))return pr("the lag exceeds maxLag");let o=D(t,n-me).master;return o===s.master?void 0:Zt(`the repli\
-    ca replicates from ${s.master}, but the Sentinels report ${o} as master`)}function pr(t){return{reason:t,certain:!0}}function Zt(t){return t===void 0?void 0:{reason:t,
-    certain:!1}}var eI=3e4,tI={reason:"the pod does not accept clients yet",certain:!1};function Hw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
+    two masters");if(s.master!==r.me)return mr(`the Sentinels report ${s.master} as master`);if(!(s.votes>=o))return Zt(`only ${s.votes} of ${r.sentinels.length} Se\
+    ntinels report this server as master`)}function ZP(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return mr("the server is the master");
+    if(e.member.report?.replication?.lagging.includes(r.ordinal))return mr("the lag exceeds maxLag");let o=D(t,n-me).master;return o===s.master?void 0:Zt(`the repli\
+    ca replicates from ${s.master}, but the Sentinels report ${o} as master`)}function mr(t){return{reason:t,certain:!0}}function Zt(t){return t===void 0?void 0:{reason:t,
+    certain:!1}}var eI=3e4,tI={reason:"the pod does not accept clients yet",certain:!1};function Vw(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i},a){let d=()=>e.
     reasons.get("agent")?.reason??"the agent is starting";return{livez(){let c=a(),l=c?t.realNow()-c.decidedAt:0;return l>eI?`no decision for ${Math.round(l/1e3)} s`:
-    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let l=a();if(!l)return{reason:d(),certain:!1};let u=Ww(c,l.observed,l.memory,t.now());if(c==="sentinel"&&!x(
+    void 0},startedz:()=>n.hasNames?void 0:d(),readyz(c){let l=a();if(!l)return{reason:d(),certain:!1};let u=Uw(c,l.observed,l.memory,t.now());if(c==="sentinel"&&!x(
     l.observed))return u;let p=o.find(f=>f.of===(c==="sentinel"?c:"redis"));return u??(p?.isOpen===!1?tI:void 0)},incarnation:()=>a()?.incarnation,switchover:()=>a()?.
-    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,Bw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:l}=s;
-    if(!c)return Lw({unmet:l},e.reasons,t.realNow());let{observed:u,memory:p,decision:f,counters:m}=c,y={...Uw(c,r),unmet:l};return Cw({observed:u,memory:p,decision:f,
-    counters:m,clock:t,facts:y,waiting:e.reasons,now:t.now()})},status(){let c=a(),{unmet:l,isTestingSentinel:u}=s;if(!c)return{version:Ji,conditions:Ot({unmet:l}),
-    waiting:e.all()};let{observed:p,memory:f,decision:m}=c,{why:y,needs:S,waiting:w}=m??{},A=c.tasks.passwordRotation.status.text,b={...Uw(c,r),unmet:l};return{version:Ji,
+    context,refresh:c=>Promise.race([Promise.all([r?.refresh(),a()?.tasks.workload?.refresh()]),(0,Hw.setTimeout)(c,void 0,{ref:!1})]),metrics(){let c=a(),{unmet:l}=s;
+    if(!c)return Dw({unmet:l},e.reasons,t.realNow());let{observed:u,memory:p,decision:f,counters:m}=c,y={...Bw(c,r),unmet:l};return Lw({observed:u,memory:p,decision:f,
+    counters:m,clock:t,facts:y,waiting:e.reasons,now:t.now()})},status(){let c=a(),{unmet:l,isTestingSentinel:u}=s;if(!c)return{version:Hi,conditions:Ot({unmet:l}),
+    waiting:e.all()};let{observed:p,memory:f,decision:m}=c,{why:y,needs:S,waiting:w}=m??{},A=c.tasks.passwordRotation.status.text,b={...Bw(c,r),unmet:l};return{version:Hi,
     conditions:Ot(b),isTestingSentinel:u,workload:b.workload,canTestConnections:!0,now:t.now(),incarnation:c.incarnation?.driver.status,waiting:e.all(w),replicaLags:f.
     lag.replicas.map(({ordinal:R,lagMs:O})=>({ordinal:R,lagMs:Math.round(O)})),isSwitchingOver:f.switchover.current!==void 0,isStopping:p.stopRequestedAt!==void 0||
-    f.switchover.stopping!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:bs(f),why:{...Object.fromEntries(y??[]),password:A,staleVotes:c.
+    f.switchover.stopping!==void 0,switchovers:f.switchover.results,electedWith:c.electedWith,isCandidate:Es(f),why:{...Object.fromEntries(y??[]),password:A,staleVotes:c.
     tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(R=>[R.of,R.status]))},...c.tasks.renewal&&{certificate:c.tasks.renewal.
     status},passwords:c.tasks.passwordStates,settingChanges:b.settingChanges,needs:S,known:{...p,servers:Object.fromEntries(p.servers),sentinels:Object.fromEntries(
-    p.sentinels)},memory:f}}}}var nI={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function Uw(t,e){let{observed:n,memory:r,
+    p.sentinels)},memory:f}}}}var nI={reason:"GatewayDown",message:"the gateway, through which clients connect, is down."};function Bw(t,e){let{observed:n,memory:r,
     clock:s,tasks:o}=t,i=E(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?nI:void 0),{minReplicas:u}=n.plan,p=t.gateway?.
     refusedAt;return{master:i?.role==="master"?{replicasInSync:sI(n,i),minReplicas:u,refusal:l}:void 0,replication:i?.role==="master"?rI(n,r):void 0,workload:i&&o.workload?.
     history.status(s.now()),gatewayRefusedSecondsAgo:p===void 0?void 0:(s.now()-p)/1e3,volume:e?.last,certificate:o.renewal?.status,disk:{...d,stalledSeconds:c&&(s.
     now()-c.since)/1e3},clockStep:a&&{ms:a.ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.memoryLimit?.status,containerMemory:o.memoryLimit?.
     bytes,maxmemoryLoweredFrom:o.fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.role==="replica"&&r.member.report?.skipped?
     o.workload?.rejected.names:void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}function rI(t,{lag:e}){return{lagging:e.
-    replicas.filter(({isLagging:n})=>n),limitMs:da(t.plan),serversWithoutAgent:ig(t,e),failoverObstacle:pl(t,e)}}function sI({plan:t},{replicas:e}){return e.filter(
-    ({online:n,lagMs:r})=>n&&r<=da(t)).length}var oI=200,iI=er+100;function Vw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>cI(d,n.incarnation(),r),i=({request:d})=>pI(d,n.switchover()),a=()=>({
-    status:200,body:ky(n.status()),contentType:"application/json"});return Mm({port:t,host:Dt(e),certificate:s,signedPost:{[qt]:o,[Lg]:i},get:{[qt]:o,"/livez":()=>ei(
-    n.livez()),"/startedz":()=>ei(n.startedz()),"/readyz":d=>aI(d,n),"/metrics":()=>n.refresh(oI).then(()=>Om(n.metrics())),"/status":({query:d})=>d.has("refresh")?
-    n.refresh(iI).then(a):a()}})}function aI({query:t},e){let n=Kl.find(r=>r===t.get("of"));return n?ei(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Kl.
+    replicas.filter(({isLagging:n})=>n),limitMs:da(t.plan),serversWithoutAgent:ag(t,e),failoverObstacle:pl(t,e)}}function sI({plan:t},{replicas:e}){return e.filter(
+    ({online:n,lagMs:r})=>n&&r<=da(t)).length}var oI=200,iI=tr+100;function qw({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=d=>cI(d,n.incarnation(),r),i=({request:d})=>pI(d,n.switchover()),a=()=>({
+    status:200,body:Zh(n.status()),contentType:"application/json"});return Mm({port:t,host:Dt(e),certificate:s,signedPost:{[qt]:o,[Dg]:i},get:{[qt]:o,"/livez":()=>ni(
+    n.livez()),"/startedz":()=>ni(n.startedz()),"/readyz":d=>aI(d,n),"/metrics":()=>n.refresh(oI).then(()=>Om(n.metrics())),"/status":({query:d})=>d.has("refresh")?
+    n.refresh(iI).then(a):a()}})}function aI({query:t},e){let n=Kl.find(r=>r===t.get("of"));return n?ni(e.readyz(n)?.reason):{status:400,body:`'of' must be one of ${Kl.
     join(", ")}, got '${t.get("of")??""}'`}}var dI=2e3;async function cI({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not ins\
     pected its volume yet."};if(t.method==="POST")return lI(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await r.hold(i,dI,t.socket),
-    ti(s.status)}async function lI(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>Yr)return{status:413,body:`The request body must not exceed ${Yr}\
-     bytes.`};try{let{text:r,value:s}=await zr(t);if(!uI(r,String(t.headers[zo]),n))return{status:401,body:"The signature is invalid. Sign the request body with the\
-     internal password."};let o=Cm(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...ti(i),status:409}:{...ti(i),status:i.phase==="promoting"?202:
+    ri(s.status)}async function lI(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>Xr)return{status:413,body:`The request body must not exceed ${Xr}\
+     bytes.`};try{let{text:r,value:s}=await Qr(t);if(!uI(r,String(t.headers[Qo]),n))return{status:401,body:"The signature is invalid. Sign the request body with the\
+     internal password."};let o=Cm(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...ri(i),status:409}:{...ri(i),status:i.phase==="promoting"?202:
     200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function uI(t,e,{used:n,accepted:r=n}){return[n,r].some(s=>iu(e,td(t,s)))}async function pI(t,e){
-    if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await zr(t);return fI(n,String(t.headers[zo]),e)?zs(e.settings.runDir,Od(r))?{status:202,
+    if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await Qr(t);return fI(n,String(t.headers[Qo]),e)?Qs(e.settings.runDir,Od(r))?{status:202,
     body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The signature is invalid. Check\
      the Job's password."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function fI(t,e,{settings:n,passwords:r,userPasswords:s}){
-    let{used:o,accepted:i=o}=r;return[it(o),it(i),...s.hashesOf(lp)].some(d=>iu(e,sw(n.topology,t,d)))}var ad=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){
+    let{used:o,accepted:i=o}=r;return[it(o),it(i),...s.hashesOf(lp)].some(d=>iu(e,ow(n.topology,t,d)))}var ad=class{checks=new Set;get size(){return this.checks.size}async hold(e,n,r){
     let{promise:s,resolve:o}=Promise.withResolvers(),i=()=>e()&&o();this.checks.add(i),r.once("close",o),await Dp(n,s),this.checks.delete(i)}recheck(){for(let e of this.
-    checks)e()}};var Qw=require("node:fs"),_s=require("node:path"),pd=require("node:timers/promises");var mI=50,qw=2e3,hI=5e3;async function Gw(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&K(m.reply)?m.reply.map(xe):[]).
+    checks)e()}};var Zw=require("node:fs"),Cs=require("node:path"),pd=require("node:timers/promises");var mI=50,Gw=2e3,hI=5e3;async function Yw(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&K(m.reply)?m.reply.map(xe):[]).
     map(S=>({sender:[S.get("ip"),S.get("port"),S.get("runid")].join(","),isMember:n.includes(S.get("runid")??""),ageMs:Number(S.get("last-hello-message"))})).filter(
     ({isMember:S})=>S)},[s,o]=await Promise.all([t(["SENTINEL","MASTER",e]),r()]),[i]=o.toSorted((m,y)=>y.ageMs-m.ageMs);if(s.kind!=="reply"||!i)return;let{host:a,port:d}=dt(
     s.reply).master,c=async()=>(await r()).find(({sender:m})=>m===i.sender)?.ageMs??Number.NaN,l=[i.sender,0,e,a,d,0].join(","),[u,p,f]=await Promise.all([c(),t(["P\
     UBLISH","__sentinel__:hello",l]),c()]);if(!Number.isNaN(u+f)){if(p.kind==="error"||p.kind==="denied")return{isAccepted:!1,reaction:`rejects the agent's hello me\
     ssages (${p.message})`};if(!(p.kind!=="reply"||u<mI))return f<u?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var dd=class{isIgnored=!1;behind;get isPending(){
-    return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<qw?_(n.get(e.nearest),r-
-    qw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
-    since>=hI}};var qe=require("node:fs/promises"),pu=require("node:path");var yI=["EACCES","EPERM"];async function Yw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=qe.constants;for(let o of[...t,...e]){let i=await Ts((0,qe.access)(o,t.includes(o)?n|
+    return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<Gw?_(n.get(e.nearest),r-
+    Gw)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
+    since>=hI}};var qe=require("node:fs/promises"),pu=require("node:path");var yI=["EACCES","EPERM"];async function Kw(t,e){let{R_OK:n,W_OK:r,X_OK:s}=qe.constants;for(let o of[...t,...e]){let i=await Ns((0,qe.access)(o,t.includes(o)?n|
     r|s:n)),a=yI.includes(i)?await(0,qe.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}:${process.getgid?.()}`;return{path:o,owner:`${a.uid}\
-    :${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function Kw(t){let[e,n]=[(0,pu.join)(t,".link-source"),(0,pu.join)(t,".link-target")],r=()=>Promise.allSettled(
-    [e,n].map(i=>(0,qe.rm)(i,{force:!0})));await r();let o=await Ts((0,qe.writeFile)(e,"",{mode:st}))===void 0?await Ts((0,qe.link)(e,n)):void 0;return await r(),kr(
-    {code:o})?o:void 0}function Ts(t){return t.then(()=>{},e=>e.code??e.message)}var ud=require("node:fs/promises"),Xw=require("node:path"),cd=require("node:timers/promises");var gI=5e3,SI=2.5,vI=10,wI=250,bI=/^(owner|claim) (\S+\/\S+)\n$/,ld=class{constructor(e,n,r=gI){this.pod=n;this.pollMs=r;this.path=(0,Xw.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
+    :${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function Xw(t){let[e,n]=[(0,pu.join)(t,".link-source"),(0,pu.join)(t,".link-target")],r=()=>Promise.allSettled(
+    [e,n].map(i=>(0,qe.rm)(i,{force:!0})));await r();let o=await Ns((0,qe.writeFile)(e,"",{mode:st}))===void 0?await Ns((0,qe.link)(e,n)):void 0;return await r(),Ir(
+    {code:o})?o:void 0}function Ns(t){return t.then(()=>{},e=>e.code??e.message)}var ud=require("node:fs/promises"),zw=require("node:path"),cd=require("node:timers/promises");var gI=5e3,SI=2.5,vI=10,wI=250,bI=/^(owner|claim) (\S+\/\S+)\n$/,ld=class{constructor(e,n,r=gI){this.pod=n;this.pollMs=r;this.path=(0,zw.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
     let{conflict:e}=this;return e&&performance.now()-e.at<vI*this.pollMs?e.pod:void 0}async claim(e){if(await this.write("owner","wx")!=="EEXIST")return;let n=await this.
     readSettled();if(!(n?.isOwner&&n.pod===this.pod)){if(n){if(e(n.pod),await this.write("claim")!==void 0)return;await(0,cd.setTimeout)(SI*this.pollMs);let r=await this.
     readSettled();if(r&&r.pod!==this.pod)return r.pod}await this.write("owner")}}async defend(e){for(;!e?.aborted;){let n=await this.read();n&&n.pod!==this.pod&&(n.
     isOwner&&(this.conflict={pod:n.pod,at:performance.now()}),await this.write("owner")),await(0,cd.setTimeout)(this.pollMs,void 0,{ref:!1})}}async read(){let[,e,n]=bI.
     exec(await(0,ud.readFile)(this.path,"utf8").catch(()=>""))??[];return n===void 0?void 0:{isOwner:e==="owner",pod:n}}async readSettled(){return await this.read()??
-    (0,cd.setTimeout)(wI).then(()=>this.read())}write(e,n="w"){return Ts((0,ud.writeFile)(this.path,`${e} ${this.pod}
-    `,{flag:n,mode:432}))}};var zw=1e3,fu=3,RI=200,EI=5e3,AI=["epoch","incarnation.json"],fd=class{constructor(e){this.settings=e;this.owner=new ld(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new dd;found={};owner;isSentinelTested=!1;get unmet(){
+    (0,cd.setTimeout)(wI).then(()=>this.read())}write(e,n="w"){return Ns((0,ud.writeFile)(this.path,`${e} ${this.pod}
+    `,{flag:n,mode:432}))}};var Jw=1e3,fu=3,RI=200,EI=5e3,AI=["epoch","incarnation.json"],fd=class{constructor(e){this.settings=e;this.owner=new ld(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new dd;found={};owner;isSentinelTested=!1;get unmet(){
     let n=this.parts.filter(s=>this.hasRunFile(`${s}.waiting`)).map(s=>`${s}.orders`).find(s=>!this.hasRunFile(s)),{hello:r=this.announcements.isIgnored?"does not a\
-    dopt the epoch that the agent announces":void 0}=this.found;return{otherOwner:this.owner.otherOwner,...this.found,hello:r,pipe:n&&(0,_s.join)(this.settings.runDir,
+    dopt the epoch that the agent announces":void 0}=this.found;return{otherOwner:this.owner.otherOwner,...this.found,hello:r,pipe:n&&(0,Cs.join)(this.settings.runDir,
     n)}}get isTestingSentinel(){return this.announcements.isPending||!this.isSentinelTested&&this.hasRunFile("sentinel.running")}async awaitVolume(e){let{dataDir:n,
-    hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${Jw(u)}`,"error"),await(0,pd.setTimeout)(zw)},i=this.parts.some(u=>this.
-    hasRunFile(`${u}.running`)),a=u=>(0,_s.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,_s.join)(n,"redis",ie)];for(;;){let u=await Yw(d,AI.map(a)),p=u||i?void 0:await Xa(
+    hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${Qw(u)}`,"error"),await(0,pd.setTimeout)(Jw)},i=this.parts.some(u=>this.
+    hasRunFile(`${u}.running`)),a=u=>(0,Cs.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,Cs.join)(n,"redis",ie)];for(;;){let u=await Kw(d,AI.map(a)),p=u||i?void 0:await Xa(
     n);if(!u&&!p)break;await o({access:u,newerFormat:p})}this.found={};let c=u=>e.set("agent",`checking that ${u} no longer uses this volume`),l=i?void 0:await this.
-    owner.claim(c);for(;l!==void 0;)await o({otherOwner:l});this.owner.defend(),i||await Fv(n),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,passwords:s}=e,
-    o=new Ae(Mr(e,n.nearest)),[i,a]=[0,0];for(;i<fu;){let d=this.hasRunFile("sentinel.running")?await Gw(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=
+    owner.claim(c);for(;l!==void 0;)await o({otherOwner:l});this.owner.defend(),i||await jv(n),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,passwords:s}=e,
+    o=new Ae(kr(e,n.nearest)),[i,a]=[0,0];for(;i<fu;){let d=this.hasRunFile("sentinel.running")?await Yw(c=>o.request(c),r.masterName,n.sentinelIds):void 0;d&&([i,a]=
     d.isAccepted?[i+1,0]:[0,a+1]),d?.isAccepted===!1&&a===fu&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=fu?await(0,pd.setTimeout)(EI):
-    await(0,pd.setTimeout)(this.hasRunFile("sentinel.running")?RI:zw)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await Kw(
-    this.settings.dataDir);e!==void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},Ie(W(Jw(e)))}get parts(){let{hasServer:e,hasSentinel:n}=this.
-    settings;return[...e?["redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,Qw.existsSync)((0,_s.join)(this.settings.runDir,e))}};function Jw(t){return Ot({unmet:t})[0]?.
-    message.replace(/\.$/,"")??""}var Ns=require("node:net");var xI={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},MI=22,OI=3e5,kI=4,PI=511,md=class{constructor(e){this.props=e;this.limits=
+    await(0,pd.setTimeout)(this.hasRunFile("sentinel.running")?RI:Jw)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){let e=await Xw(
+    this.settings.dataDir);e!==void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},Ie(W(Qw(e)))}get parts(){let{hasServer:e,hasSentinel:n}=this.
+    settings;return[...e?["redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,Zw.existsSync)((0,Cs.join)(this.settings.runDir,e))}};function Qw(t){return Ot({unmet:t})[0]?.
+    message.replace(/\.$/,"")??""}var Ls=require("node:net");var xI={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},MI=22,OI=3e5,kI=4,PI=511,md=class{constructor(e){this.props=e;this.limits=
     {...xI,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/kI)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,s=(0,Ns.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:OI},o=>this.admit(o));return s.maxConnections=this.
+    port:e,bind:n}=this.props,s=(0,Ls.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:OI},o=>this.admit(o));return s.maxConnections=this.
     limits.connections,this.server=s,new Promise(o=>{s.on("error",i=>{this.logError(i.message),!s.listening&&(this.server===s&&(this.server=void 0),o())}),s.listen(
     {port:e,backlog:PI,host:Dt(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(W(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
     let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.pairs)n.destroy()}admit(e){let{inside:n}=this.
     props,r=new mu(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
     bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.engineListens()||!this.server||(this.
     close(),await this.tryToOpen())}engineListens(){return this.probing??=II(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function II({host:t,
-    plain:e}){return new Promise(n=>{let r=(0,Ns.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
+    plain:e}){return new Promise(n=>{let r=(0,Ls.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
     !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var mu=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
     s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once("end",()=>{this.inner||this.
     destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){this.isDestroyed||(this.
     isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.ended())}route(e){clearTimeout(
-    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===MI?s:r,a=(0,Ns.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
+    this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===MI?s:r,a=(0,Ls.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on(
     "error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on("data",d=>this.forward(
     a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.pause();let s=e.writableLength;
     if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||(this.bufferedBytes-=s,this.
     events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;(e.readableEnded?Promise.resolve():
     this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once("close",()=>clearTimeout(r)),e.
     destroySoon()})}};var TI="usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]",tt;async function _I(t){
-    let e=ep(process.env);if(t.length===0)return NI(e);if(t[0]==="connect"){let n=await yv(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
-    `,()=>process.exit(0));return}if(t[0]==="switchover")return Cs(()=>Mw(e,t.slice(1)));if(t[0]==="recover")return Cs(()=>bw(e,t.slice(1)));if(t[0]==="cli-login")return Cs(
-    async()=>Rv(e,t.slice(1)));if(t[0]==="test-password")return Cs(()=>Sv(e,(0,Zw.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Cs(()=>Iv(e,Number(t[1])||0));
-    if(t.join(" ")!=="status")throw new Error(`${TI}, got '${t.join(" ")}'`);process.stdout.write(await dr(e))}async function Cs(t){try{console.log(JSON.stringify(await t()))}catch(e){
+    let e=ep(process.env);if(t.length===0)return NI(e);if(t[0]==="connect"){let n=await gv(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
+    `,()=>process.exit(0));return}if(t[0]==="switchover")return Ds(()=>Ow(e,t.slice(1)));if(t[0]==="recover")return Ds(()=>Rw(e,t.slice(1)));if(t[0]==="cli-login")return Ds(
+    async()=>Ev(e,t.slice(1)));if(t[0]==="test-password")return Ds(()=>vv(e,(0,eb.readFileSync)(0,"utf8")));if(t[0]==="diagnose")return Ds(()=>Tv(e,Number(t[1])||0));
+    if(t.join(" ")!=="status")throw new Error(`${TI}, got '${t.join(" ")}'`);process.stdout.write(await lr(e))}async function Ds(t){try{console.log(JSON.stringify(await t()))}catch(e){
     console.error(e.message),process.exitCode=1}}async function NI(t){Ph(t,Ie);let e=new sd,n=new od(()=>e.realNow()),r=new ad,s={hasNames:!1},o=[],i=t.hasServer&&t.
-    persistent?new pi(t.dataDir):void 0,a=new fd(t),d=Hw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>tt),c=()=>tt?.context.
-    tlsStore?.secureContext;await Vw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new Ba(()=>fv(d.readyz));t.hasServer&&await l.serve(
-    t.rolePort,t.bind);let u=()=>ty({settings:t,waiting:k=>n.set("agent",k)}),p=t.tls&&await u();p&&sy(t,p),s.hasNames=!0;let f=new ar(t.passwordsDir,jt(t));await Iw(
-    f,n);let m=await Tw(t,n),y=await Nw(t,n),S=p??await u();await a.awaitVolume(n),n.clear("agent");let w=Rh(t,S),A=Ow(t,w),b=qS(t,S,w,Bi(t.runDir)),R=vv(t,y,S),O=new oo(
+    persistent?new fi(t.dataDir):void 0,a=new fd(t),d=Vw(e,n,{start:s,volume:i,requirements:a,listeners:o,transition:t.tls?.transition?.stage},()=>tt),c=()=>tt?.context.
+    tlsStore?.secureContext;await qw({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new Ba(()=>mv(d.readyz));t.hasServer&&await l.serve(
+    t.rolePort,t.bind);let u=()=>ry({settings:t,waiting:k=>n.set("agent",k)}),p=t.tls&&await u();p&&iy(t,p),s.hasNames=!0;let f=new cr(t.passwordsDir,jt(t));await Tw(
+    f,n);let m=await _w(t,n),y=await Cw(t,n),S=p??await u();await a.awaitVolume(n),n.clear("agent");let w=Rh(t,S),A=kw(t,w),b=GS(t,S,w,Vi(t.runDir)),R=wv(t,y,S),O=new ao(
     t,m,f);await Tm(t.dataDir,Ie),tt=new Wa({settings:t,plan:A,passwords:m,tlsStore:y,endpointOf:R,memberNames:b,accounts:O,userPasswords:f,clock:e,log:Ie,changed:()=>tt?.
     changed()},n,()=>{r.recheck(),l.update(),tt&&a.announcements.review(tt.observed,tt.memory.announcement)}),Ie(g("agent-started",{address:A.me,ordinal:A.ordinal,components:`${t.
     hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await tt.start(),t.hasSentinel&&a.testSentinel(tt.context),o.push(...CI(t,tt));for(let k of o)k.start();
-    let X=await dy({settings:t},S);Ie(g("addresses-changed",{names:Object.keys(X).join(","),to:Object.values(X).join(",")})),process.exit(0)}function CI(t,e){let{bind:n,
+    let X=await ly({settings:t},S);Ie(g("addresses-changed",{names:Object.keys(X).join(","),to:Object.values(X).join(",")})),process.exit(0)}function CI(t,e){let{bind:n,
     serverPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:Ie,stalled:()=>e.stalled()},c=(l,u)=>{let p=Ha(t,l);return p?[new md(
-    {...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function eb(t){let{message:e,stack:n=""}=t instanceof
+    {...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function tb(t){let{message:e,stack:n=""}=t instanceof
     Error?t:new Error(String(t)),[,r=""]=n.split(`
     `);Ie(W(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await tt?.stop(),process.exit(0)});process.on("uncaughtExce\
-    ption",eb);process.on("unhandledRejection",eb);_I(process.argv.slice(2)).catch(t=>{Ie(W(t.message)),process.exit(1)});
+    ption",tb);process.on("unhandledRejection",tb);_I(process.argv.slice(2)).catch(t=>{Ie(W(t.message)),process.exit(1)});
 immutable: true
 ---
 apiVersion: v1

@@ -715,16 +715,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-be58ecca
-      ConfigMap/development-agent-74ca8d94
-      ConfigMap/development-agent-e5d07751
+      ConfigMap/development-agent-8971eadc
+      ConfigMap/development-agent-b9e06c82
+      ConfigMap/development-agent-c36bdcc3
       ConfigMap/development-config-a4aa17c0
       ConfigMap/development-gateway-c6090d9e
       ConfigMap/development-internal-auth-8e729965
       ConfigMap/development-verify-37a0b849
       ConfigMap/development-verify-7ae80c8d
       Job.batch/development-internal-auth-ccaaf48b
-      Job.batch/development-verify-d4b76817
+      Job.batch/development-verify-bb3cd40d
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1193,11 +1193,11 @@ spec:
               - configMap:
                   name: development-config-a4aa17c0
               - configMap:
-                  name: development-agent-be58ecca
+                  name: development-agent-8971eadc
               - configMap:
-                  name: development-agent-74ca8d94
+                  name: development-agent-b9e06c82
               - configMap:
-                  name: development-agent-e5d07751
+                  name: development-agent-c36bdcc3
               - configMap:
                   name: development-gateway-c6090d9e
         - name: internal-auth
@@ -1504,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-d4b76817
+  name: development-verify-bb3cd40d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1517,7 +1517,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-c74b8bad
+        cdk8s-redis-sentinel/verifies: development-e085fc47
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-be58ecca
-      ConfigMap/secure-agent-74ca8d94
-      ConfigMap/secure-agent-e5d07751
+      ConfigMap/secure-agent-8971eadc
+      ConfigMap/secure-agent-b9e06c82
+      ConfigMap/secure-agent-c36bdcc3
       ConfigMap/secure-config-9f14666c
       ConfigMap/secure-gateway-c6090d9e
       ConfigMap/secure-internal-auth-8e729965
       ConfigMap/secure-verify-37a0b849
       ConfigMap/secure-verify-7ae80c8d
       Job.batch/secure-internal-auth-7fb44e9c
-      Job.batch/secure-verify-e757cb11
+      Job.batch/secure-verify-ab521e55
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1270,11 +1270,11 @@ spec:
               - configMap:
                   name: secure-config-9f14666c
               - configMap:
-                  name: secure-agent-be58ecca
+                  name: secure-agent-8971eadc
               - configMap:
-                  name: secure-agent-74ca8d94
+                  name: secure-agent-b9e06c82
               - configMap:
-                  name: secure-agent-e5d07751
+                  name: secure-agent-c36bdcc3
               - configMap:
                   name: secure-gateway-c6090d9e
         - name: internal-auth
@@ -1603,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-e757cb11
+  name: secure-verify-ab521e55
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1616,7 +1616,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-fa9a4695
+        cdk8s-redis-sentinel/verifies: secure-3591f86c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -1,5 +1,7 @@
+import { parseAgentStatus } from '../../../contract/agent-status.js';
 import { serverInfo } from '../../../redis/info.js';
 import { replicaPeers, viewOf } from '../../../redis/sentinel.js';
+import { fetchText } from '../../runtime/http.js';
 import { Periodic } from '../common/periodic.js';
 import type { TaskContext } from '../connections/task-context.js';
 import { event } from '../state/events.js';
@@ -79,9 +81,20 @@ export class AddressRepair {
         listsThisReplicaAsFormer: former.map(canonical).includes(plan.me),
       },
       sentinel,
+      isUnknownToMaster: isReplica && (await this.isUnknownTo(master)),
       isChangingMaster: this.hooks.isChangingMaster(),
     };
     return { usage, master };
+  }
+
+  /** An agent that does not reply may already know the address, so it does not delay the repair. */
+  private async isUnknownTo(master: MemberAddress): Promise<boolean> {
+    const { settings, plan } = this.context;
+    if (!settings.isDurable || settings.tls) return false;
+    const status = await fetchText({ host: master, port: settings.agentPort, path: '/status', timeout: REPAIR_POLL_MS })
+      .then(parseAgentStatus)
+      .catch(() => undefined);
+    return status?.known?.plan.servers.includes(plan.me) === false;
   }
 
   private async observeSentinel() {

@@ -65,6 +65,8 @@ export interface FormerAddressUse {
     readonly isOutdated: boolean;
     readonly listsFormerReplica: boolean;
   };
+  /** The master's agent lacks this pod's new address, so its relay would not count a replica that announces it. */
+  readonly isUnknownToMaster?: boolean;
   /** A switchover, an election or a failover is in progress. */
   readonly isChangingMaster: boolean;
 }
@@ -86,6 +88,7 @@ export interface AddressRepairMemory {
  * | Condition | Action |
  * |---|---|
  * | The master does not reply, or is being replaced | Postpone these actions |
+ * | The master's agent lacks this pod's new IP | Keep the replica's link |
  * | The local replica uses its master's old IP | Order its role again, with the new IP, once no full sync is running |
  * | The master lists the local replica under its old IP | Make the replica reconnect, once no full sync is running |
  * | The Sentinel lists a replica under its old IP | Request its restart, once the master lists no old IP |
@@ -107,8 +110,9 @@ export function decideAddressRepair(
   return { orders, memory: { outdatedSince, restartReason } };
 }
 
-function replicaOrders({ replica, master, isChangingMaster }: FormerAddressUse): AddressRepairOrder[] {
-  if (!replica || !master || replica.isSyncing || isChangingMaster) return [];
+function replicaOrders(use: FormerAddressUse): AddressRepairOrder[] {
+  const { replica, master, isChangingMaster, isUnknownToMaster } = use;
+  if (!replica || !master || replica.isSyncing || isChangingMaster || isUnknownToMaster) return [];
   if (replica.usesFormerMaster) return ['follow-new-address'];
   return master.listsThisReplicaAsFormer ? ['reconnect-to-master'] : [];
 }

@@ -62,6 +62,12 @@ describe('the repair', () => {
       { master: { listsThisReplicaAsFormer: true, listsFormerReplica: true } },
       ['reconnect-to-master'],
     ],
+    ['keeps the link until the master would count the replica', { ...stale, isUnknownToMaster: true }, []],
+    [
+      'does not announce an address that the master would not count',
+      { master: { listsThisReplicaAsFormer: true, listsFormerReplica: true }, isUnknownToMaster: true },
+      [],
+    ],
     ['restarts an outdated Sentinel', outdated, ['new-addresses']],
     ['first waits for the replicas', { ...outdated, ...unsettled }, []],
     ['first waits for a failover', { ...outdated, isChangingMaster: true }, []],
