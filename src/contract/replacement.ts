@@ -53,6 +53,6 @@ function keysText(keys: number): string {
 
 function lastWriteText(lastWrite: DataSummary['lastWrite']): string {
   if (lastWrite === undefined) return 'time of the last write unknown';
-  if (lastWrite === 'now') return 'still receiving writes';
+  if (lastWrite === 'now') return 'still accepting writes';
   return `writes up to ${lastWrite.replace(/\.\d+/, '')}`;
 }

@@ -98,9 +98,11 @@ async function pinForCopy(jobs: BackupJobs, selector: RestoreSelector): Promise<
 
 function resultText(result: InPlaceResult, { name, kubectl }: Target, options: RestoreCommandOptions): string {
   if (result.outcome === 'restored') {
-    const { message, previousData } = result;
-    const backup = previousData && `The replaced data is in the backup ${previousData}.`;
-    return [message, backup, result.running.siteEffect].filter(Boolean).join('\n');
+    const { message, previousData, running } = result;
+    const back = `Its last backup is ${previousData}. To go back, restore with --incarnation ${running.id}.`;
+    return [message, previousData && `The old data set stays in the bucket. ${back}`, running.siteEffect]
+      .filter(Boolean)
+      .join('\n');
   }
   const pinned = flagsOf(SELECTOR_OPTIONS, result.selector).flatMap(({ flag, value }) => [flag, value]);
   const switches = flagsOf(REPEATED_FLAGS, options).map(({ flag }) => flag);

@@ -147,7 +147,9 @@ async function queryArchiver(pods: readonly Pod[], kubectl: Kubectl, options: Ru
   }
   const last = parseLog<BackupEvent>(stdout).at(-1);
   if (last?.event === 'archive-status') return last.status;
-  return { problem: stuckReason(pod) ?? `Pod ${name} does not reply. A Secret or volume may be missing.` };
+  const isRunning = pod.status?.phase === 'Running';
+  const hint = isRunning ? `Check its node ${pod.spec.nodeName}.` : 'A Secret or volume may be missing.';
+  return { problem: stuckReason(pod) ?? `Pod ${name} does not reply. ${hint}` };
 }
 
 function ownedBy<T extends KubeObject>(owner: KubeObject, objects: readonly T[]): T[] {
@@ -162,7 +164,7 @@ export function describeBackups(seen: ObservedBackups | BackupsUnreadable): stri
   const { backup, archive, restoreTest } = seen;
   const { success, successAge } = backup;
   const details = success?.event === 'taken' ? ` (${success.backup}, ${success.keys} keys)` : '';
-  const missing = archive?.silence ? 'unknown' : 'none';
+  const missing = archive?.silence || archive?.problem ? 'unknown' : 'none';
   const window = archive?.window ? `${archive.window.from} to ${archive.window.to}` : missing;
   return [
     `last good backup: ${successAge === undefined ? 'none yet' : `${successAge} ago${details}`}`,

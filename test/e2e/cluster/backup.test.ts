@@ -121,7 +121,7 @@ it('a FLUSHALL is undone under the old address in three commands, while a pod ca
     await recreateLastPod({ missing: 'label' });
     expect(await shell.run(example('docs/backups.md', '--before-flush', values))).toEqual({
       code: 1,
-      text: expect.stringMatching(/Replaces: .*\(1 key, still receiving writes\).*Nothing has been changed/s),
+      text: expect.stringMatching(/Replaces: .*\(1 key, still accepting writes\).*Nothing has been changed/s),
     });
     const started = Date.now();
     console.log(await shell.must(restore), `The restore took ${Math.round((Date.now() - started) / 1000)} s.`);

@@ -43,7 +43,7 @@ describe('restore in place', () => {
     const standIn = cluster('active', [LISTED]);
     const { status, stdout } = await standIn.run(...UNDO, '-n', 'shop');
     expect(status).toBe(1);
-    expect(stdout).toContain(`Replaces: the running data set ${RUNNING} (3 keys, still receiving writes)`);
+    expect(stdout).toContain(`Replaces: the running data set ${RUNNING} (3 keys, still accepting writes)`);
     expect(stdout).toContain(
       `restore cache --incarnation shop_${RUNNING} --before-flush ${FLUSH_TIME} --replace ${RUNNING} -n shop\n`,
     );
@@ -56,7 +56,7 @@ describe('restore in place', () => {
     const { status, stdout, stderr } = await standIn.run(...UNDO, '--replace', RUNNING);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(stdout).toContain(`(1000 keys, writes up to ${FLUSH_TIME})`);
-    expect(stdout).toContain('The replaced data is in the backup last-state.');
+    expect(stdout).toContain(`Its last backup is last-state. To go back, restore with --incarnation ${RUNNING}.`);
     expect(steps(standIn)).toEqual(['list', 'test', 'take', 'restore', 'take']);
     const jobs = standIn.calls.filter(({ words }) => words[0] === 'create').map(({ stdin = '' }) => JSON.parse(stdin));
     const variable = (index: number, wanted: string) =>

@@ -31,7 +31,7 @@ function status(runs: readonly Run[], archive: ArchiveStatus = { window: WINDOW 
     kind: 'Pod',
     metadata: { name, labels: labelsOf('cache', component), ...rest },
     spec: { nodeName: 'node' },
-    status: { containerStatuses: [{ name: 'backup', state }] },
+    status: { phase: 'Running', containerStatuses: [{ name: 'backup', state }] },
   });
   const pods = runs.flatMap(({ state }, index) =>
     state ? pod(`pod-${index}`, 'backup', ownedBy('Job', `job-${index}`), state) : [],
@@ -114,4 +114,11 @@ test('does not claim health if it may not read the CronJobs', async () => {
 test('a slow archiver is unknown, not degraded', async () => {
   const { status: code, stdout } = await status([GOOD, TESTED], undefined, { 'exec archiver': { hang: true } });
   expect([code, stdout]).toEqual([2, expect.stringContaining('recovery window: unknown')]);
+});
+
+test('names the node of a running archiver that does not reply, and claims no empty window', async () => {
+  const lost = { 'exec archiver': { code: 1, err: 'error dialing backend' } };
+  const { status: code, stdout } = await status([GOOD, TESTED], undefined, lost);
+  expect([code, stdout]).toEqual([1, expect.stringContaining('recovery window: unknown')]);
+  expect(stdout).toContain('Pod archiver does not reply. Check its node node.');
 });

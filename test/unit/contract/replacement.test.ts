@@ -18,7 +18,7 @@ test('the description has the key count and the last write of both copies', () =
   const kept = { name: 'west', keys: 7, lastWrite: 'now' };
   const destroyed = { name: 'east', keys: 9, lastWrite: '2026-12-22T14:03:07.250Z' };
   expect(describeReplacement({ kept, destroyed }).split('\n')).toEqual([
-    'Keeps:    west (7 keys, still receiving writes)',
+    'Keeps:    west (7 keys, still accepting writes)',
     'Replaces: east (9 keys, writes up to 2026-12-22T14:03:07Z)',
   ]);
 });

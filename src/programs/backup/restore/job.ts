@@ -148,7 +148,7 @@ class RestoreJob {
         Promise.all(servers.map((server) => queryInfo(server).catch(() => undefined))),
       ]);
       if (statuses.some(Boolean)) return [statuses, infos] as const;
-      this.wait('the topology is not ready: no agent replies');
+      this.wait('Waiting for the topology: no agent replies');
     }
   }
 
@@ -196,7 +196,7 @@ class RestoreJob {
         if (infos.some((info) => info.get('loading') === '1')) throw new Error('a server is loading its data');
         return status;
       } catch (error) {
-        this.wait(`the topology is not ready: ${(error as Error).message}`);
+        this.wait(`Waiting for the topology: ${(error as Error).message}`);
       }
     }
   }
