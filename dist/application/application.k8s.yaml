@@ -696,9 +696,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-8971eadc
-      ConfigMap/application-agent-b9e06c82
-      ConfigMap/application-agent-c36bdcc3
+      ConfigMap/application-agent-7e791019
+      ConfigMap/application-agent-a7275234
+      ConfigMap/application-agent-13a103e2
       ConfigMap/application-config-2634f80a
       ConfigMap/application-gateway-c6090d9e
       ConfigMap/application-internal-auth-8e729965
@@ -1169,11 +1169,11 @@ spec:
               - configMap:
                   name: application-config-2634f80a
               - configMap:
-                  name: application-agent-8971eadc
+                  name: application-agent-7e791019
               - configMap:
-                  name: application-agent-b9e06c82
+                  name: application-agent-a7275234
               - configMap:
-                  name: application-agent-c36bdcc3
+                  name: application-agent-13a103e2
               - configMap:
                   name: application-gateway-c6090d9e
         - name: internal-auth

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application-agent-8971eadc
+  name: application-agent-7e791019
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 402d56b7, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 51612830, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -1001,8 +1001,8 @@ data:
     JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function ty(t,e,n){
     let{master:r,sentinel:s,isChangingMaster:o}=t,i=NA(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
     d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
-    outdatedSince:a,restartReason:l}}}function NA(t){let{replica:e,master:n,isChangingMaster:r,isUnknownToMaster:s}=t;return!e||!n||e.isSyncing||r||s?[]:e.usesFormerMaster?
-    ["follow-new-address"]:n.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}var ny=require("node:dns/promises"),Pt=require("node:fs"),tl=require("node:net"),Yt=require("node:path"),nl=require("node:timers/promises");var CA="hosts",LA=500;async function ry(t){let{settings:e,resolve:n=oy,everyMs:r=LA}=t,s=vh(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    outdatedSince:a,restartReason:l}}}function NA(t){let{replica:e,master:n,isChangingMaster:r,isUnknownToMaster:s}=t;return!e||!n||e.isSyncing||r?[]:e.usesFormerMaster?
+    ["follow-new-address"]:n.listsThisReplicaAsFormer&&!s?["reconnect-to-master"]:[]}var ny=require("node:dns/promises"),Pt=require("node:fs"),tl=require("node:net"),Yt=require("node:path"),nl=require("node:timers/promises");var CA="hosts",LA=500;async function ry(t){let{settings:e,resolve:n=oy,everyMs:r=LA}=t,s=vh(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
     a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,nl.setTimeout)(r);await Promise.race([Promise.
     all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
     ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return sy(e,
@@ -1018,16 +1018,17 @@ data:
     await(0,nl.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=ey({current:a,resolved:l,former:d,now:performance.
     now()},c);if(c=u.pending,!!u.adopt)return FA(n,a,u.adopt),u.adopt}}function FA(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
     entries(Vi(r)),...o].filter(([c])=>!Object.values(s).includes(c));q((0,Yt.join)(r,rl),JSON.stringify(Object.fromEntries(a))),nn((0,Yt.join)(r,sl),"");let d=c=>c.
-    map(l=>s[l]);sy(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var uy=1e3,qi=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new J(uy);memory={};isRunning=!1;tick(e){return this.schedule.startIfDue(
-    e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,plan:n,clock:r,log:s,transport:o}=this.
-    context,i=o.localServer;e.tls||await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);let a=r.now(),{usage:d,master:c}=await this.observe(),{orders:l,memory:u}=ty(
-    d,this.memory,r.now());this.memory=u,this.hooks.requestRestart(u.restartReason,a);for(let p of l)s(g("address-repair",{order:p,master:c})),p==="reconnect-to-mas\
-    ter"?await i?.replyTo(["CLIENT","KILL","TYPE","master"]):this.hooks.reapplyRole()}async observe(){let{plan:e,memberNames:n}=this.context,{canonical:r,isFormer:s}=n,
-    o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),d=o(await i())??a?.master,l=(d===void 0?void 0:
-    (await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i(),p=u!==void 0&&d!==e.me&&o(u)===d&&d!==void 0;return{usage:{replica:p?{usesFormerMaster:s(
-    u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).includes(e.me)},sentinel:a,isUnknownToMaster:p&&
-    await this.isUnknownTo(d),isChangingMaster:this.hooks.isChangingMaster()},master:d}}async isUnknownTo(e){let{settings:n,plan:r}=this.context;return!n.isDurable||
-    n.tls?!1:(await Xn({host:e,port:n.agentPort,path:"/status",timeout:uy}).then(nr).catch(()=>{}))?.known?.plan.servers.includes(r.me)===!1}async observeSentinel(){
+    map(l=>s[l]);sy(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var uy=1e3,qi=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new J(uy);memory={};isRunning=!1;isRelayCurrent=!1;tick(e){return this.schedule.
+    startIfDue(e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,plan:n,clock:r,
+    log:s,transport:o}=this.context,i=o.localServer;e.isDurable&&!e.tls&&!this.isRelayCurrent&&(this.isRelayCurrent=await i?.replyTo(["CLIENT","KILL","USER","gatewa\
+    y"])!==void 0);let a=r.now(),{usage:d,master:c}=await this.observe();!e.tls&&!d.isUnknownToMaster&&await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);
+    let{orders:l,memory:u}=ty(d,this.memory,r.now());this.memory=u,this.hooks.requestRestart(u.restartReason,a);for(let p of l)s(g("address-repair",{order:p,master:c})),
+    p==="reconnect-to-master"?await i?.replyTo(["CLIENT","KILL","TYPE","master"]):this.hooks.reapplyRole()}async observe(){let{plan:e,memberNames:n}=this.context,{canonical:r,
+    isFormer:s}=n,o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),d=o(await i())??a?.master,l=(d===
+    void 0?void 0:(await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i(),p=u!==void 0&&d!==e.me&&o(u)===d&&d!==void 0;return{usage:{replica:p?
+    {usesFormerMaster:s(u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).includes(e.me)},sentinel:a,
+    isUnknownToMaster:p&&await this.isUnknownTo(d),isChangingMaster:this.hooks.isChangingMaster()},master:d}}async isUnknownTo(e){let{settings:n,plan:r}=this.context;
+    return!n.isDurable||n.tls?!1:!(await Xn({host:e,port:n.agentPort,path:"/status",timeout:uy}).then(nr).catch(()=>{}))?.known?.plan.servers.includes(r.me)}async observeSentinel(){
     let{settings:e,plan:n,memberNames:r,transport:s}=this.context;if(!n.hasSentinel)return;let o=await s.askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||
     !i)return;let{host:a}=dt(o).master;return{master:r.canonical(a),isOutdated:dy(e.runDir)||r.isFormer(a),listsFormerReplica:ct(i).some(d=>r.isFormer(d.host))}}async info(e){
     let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persistence"]);return typeof n=="string"?to(n):void 0}};var py=1e4,jA=5e3;function fy(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=jA?ol({staleVoteSince:o},
@@ -1074,7 +1075,6 @@ data:
     e),!0))}async checkSentinel(){let{plan:e,settings:n,transport:r}=this.context,s=r.sentinels.link(e.nearest);if(!this.expectedSentinel||s?.connectedSince===void 0)
     return;let o=this.host.downAfter(),[i,a]=await Promise.all([s.request(["SENTINEL","MASTER",n.masterName],us),s.request(["SENTINEL","DEBUG"],us)]);if(a.kind==="r\
     eply"){let l=Yr(xe(n.sentinelDebug),xe(a.reply));await this.restore(s,["SENTINEL","DEBUG"],l)}if(i.kind==="reply"){let l=xe(i.reply);o!==void 0&&o===this.host.downAfter()&&
-    await this.reapplyIfChanged("down-after",l,em,String(o));let p=Yr(this.expectedSentinel,l);await this.restore(s,["SENTINEL","SET",n.masterName],p),l.get("flags")?.
 immutable: true
 ---
 apiVersion: v1
@@ -1091,9 +1091,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application-agent-b9e06c82
+  name: application-agent-a7275234
 data:
   agent.cjs.part2: |
+    await this.reapplyIfChanged("down-after",l,em,String(o));let p=Yr(this.expectedSentinel,l);await this.restore(s,["SENTINEL","SET",n.masterName],p),l.get("flags")?.
     includes("s_down")&&await this.checkSentinelLogin(s)}let d=i.kind==="error"&&i.message.includes("No such master"),c=d&&this.wasRemoved;this.wasRemoved=d,c&&await this.
     handle({setting:"monitor",found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelLogin(e){let{settings:n,passwords:r}=this.context,s=await(0,fs.readFile)(
     (0,ps.join)(n.dataDir,"sentinel","sentinel.conf"),"utf8"),o=[r.used,r.accepted??r.used].map(i=>pe("sentinel",i));for(let i of["user","password"]){let a=i==="use\
@@ -2140,7 +2141,6 @@ data:
     n the command again.");return a}function _P(t,e,n){return Wf(t.dataDir,async r=>{if(await e.write(r),mw(await He(t),n)!==void 0)throw be("a master was elected i\
     n the meantime. Run the command again.");if((0,rd.existsSync)(We(t.runDir)))throw be(au)})}function mw(t,e){return _s(t).map(({term:r})=>r).find(r=>r.isWritable&&
     r.epoch>e&&r.master!==void 0)?.master}function NP(t){return _s(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function _s({own:t,peers:e}){return t?[t,...e.filter(
-    n=>gt(n,t.term.lineage))]:[]}async function hw(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await Sv(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
 immutable: true
 ---
 apiVersion: v1
@@ -2157,9 +2157,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: application
-  name: application-agent-c36bdcc3
+  name: application-agent-13a103e2
 data:
   agent.cjs.part3: |
+    n=>gt(n,t.term.lineage))]:[]}async function hw(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await Sv(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
     servers.length,"agents"];if(!(s>o/2))throw be(`only ${s} of ${o} ${i} reply, and a promotion needs a majority. Start the other pods, if necessary with empty vol\
     umes.`)}async function yw(t){(await He(t)).incarnation?.phase==="receiving"&&H(We(t.runDir))}async function gw(t,e,n){let r=performance.now()+(n?0:lw);for(let s=!0;s;await(0,du.setTimeout)(
     Is)){s=(0,rd.existsSync)(We(t.runDir))||performance.now()<r;let o=await He(t),i=mw(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(

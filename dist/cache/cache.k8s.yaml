@@ -832,9 +832,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-8971eadc
-      ConfigMap/cache-agent-b9e06c82
-      ConfigMap/cache-agent-c36bdcc3
+      ConfigMap/cache-agent-7e791019
+      ConfigMap/cache-agent-a7275234
+      ConfigMap/cache-agent-13a103e2
       ConfigMap/cache-auth-8e729965
       ConfigMap/cache-config-696421ad
       ConfigMap/cache-internal-auth-8e729965
@@ -842,7 +842,7 @@ metadata:
       ConfigMap/cache-verify-7ae80c8d
       Job.batch/cache-auth-807421c8
       Job.batch/cache-internal-auth-9284dfe5
-      Job.batch/cache-verify-fb9b38e7
+      Job.batch/cache-verify-c4a3af88
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -1236,11 +1236,11 @@ spec:
               - configMap:
                   name: cache-config-696421ad
               - configMap:
-                  name: cache-agent-8971eadc
+                  name: cache-agent-7e791019
               - configMap:
-                  name: cache-agent-b9e06c82
+                  name: cache-agent-a7275234
               - configMap:
-                  name: cache-agent-c36bdcc3
+                  name: cache-agent-13a103e2
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1535,7 +1535,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-fb9b38e7
+  name: cache-verify-c4a3af88
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1548,7 +1548,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-a7242062
+        cdk8s-redis-sentinel/verifies: cache-d57fa771
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

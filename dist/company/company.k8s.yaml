@@ -865,9 +865,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-8971eadc
-      ConfigMap/company-agent-b9e06c82
-      ConfigMap/company-agent-c36bdcc3
+      ConfigMap/company-agent-7e791019
+      ConfigMap/company-agent-a7275234
+      ConfigMap/company-agent-13a103e2
       ConfigMap/company-auth-8e729965
       ConfigMap/company-config-2634f80a
       ConfigMap/company-gateway-c6090d9e
@@ -876,7 +876,7 @@ metadata:
       ConfigMap/company-verify-7ae80c8d
       Job.batch/company-auth-1d4f010f
       Job.batch/company-internal-auth-59f08cd8
-      Job.batch/company-verify-2b649328
+      Job.batch/company-verify-1dd4b92a
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1373,11 +1373,11 @@ spec:
               - configMap:
                   name: company-config-2634f80a
               - configMap:
-                  name: company-agent-8971eadc
+                  name: company-agent-7e791019
               - configMap:
-                  name: company-agent-b9e06c82
+                  name: company-agent-a7275234
               - configMap:
-                  name: company-agent-c36bdcc3
+                  name: company-agent-13a103e2
               - configMap:
                   name: company-gateway-c6090d9e
         - name: internal-auth
@@ -1692,7 +1692,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-2b649328
+  name: company-verify-1dd4b92a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1705,7 +1705,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-ee8209ec
+        cdk8s-redis-sentinel/verifies: company-b0edd7a2
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

@@ -715,16 +715,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-8971eadc
-      ConfigMap/development-agent-b9e06c82
-      ConfigMap/development-agent-c36bdcc3
+      ConfigMap/development-agent-7e791019
+      ConfigMap/development-agent-a7275234
+      ConfigMap/development-agent-13a103e2
       ConfigMap/development-config-a4aa17c0
       ConfigMap/development-gateway-c6090d9e
       ConfigMap/development-internal-auth-8e729965
       ConfigMap/development-verify-37a0b849
       ConfigMap/development-verify-7ae80c8d
       Job.batch/development-internal-auth-ccaaf48b
-      Job.batch/development-verify-bb3cd40d
+      Job.batch/development-verify-f7b0d2af
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -1193,11 +1193,11 @@ spec:
               - configMap:
                   name: development-config-a4aa17c0
               - configMap:
-                  name: development-agent-8971eadc
+                  name: development-agent-7e791019
               - configMap:
-                  name: development-agent-b9e06c82
+                  name: development-agent-a7275234
               - configMap:
-                  name: development-agent-c36bdcc3
+                  name: development-agent-13a103e2
               - configMap:
                   name: development-gateway-c6090d9e
         - name: internal-auth
@@ -1504,7 +1504,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-bb3cd40d
+  name: development-verify-f7b0d2af
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1517,7 +1517,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-e085fc47
+        cdk8s-redis-sentinel/verifies: development-aaba7e2c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -741,9 +741,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-8971eadc
-      ConfigMap/observed-agent-b9e06c82
-      ConfigMap/observed-agent-c36bdcc3
+      ConfigMap/observed-agent-7e791019
+      ConfigMap/observed-agent-a7275234
+      ConfigMap/observed-agent-13a103e2
       ConfigMap/observed-config-615e17e8
       ConfigMap/observed-gateway-c6090d9e
       ConfigMap/observed-internal-auth-8e729965
@@ -751,7 +751,7 @@ metadata:
       ConfigMap/observed-verify-37a0b849
       ConfigMap/observed-verify-7ae80c8d
       Job.batch/observed-internal-auth-be6204d0
-      Job.batch/observed-verify-69e5aa68
+      Job.batch/observed-verify-cfa8dde3
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1270,11 +1270,11 @@ spec:
               - configMap:
                   name: observed-config-615e17e8
               - configMap:
-                  name: observed-agent-8971eadc
+                  name: observed-agent-7e791019
               - configMap:
-                  name: observed-agent-b9e06c82
+                  name: observed-agent-a7275234
               - configMap:
-                  name: observed-agent-c36bdcc3
+                  name: observed-agent-13a103e2
               - configMap:
                   name: observed-gateway-c6090d9e
         - name: internal-auth
@@ -5238,7 +5238,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-69e5aa68
+  name: observed-verify-cfa8dde3
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -5251,7 +5251,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-5c38f338 observed-proxy-dafada1f
+        cdk8s-redis-sentinel/verifies: observed-6b4d5c2c observed-proxy-dafada1f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -696,16 +696,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-8971eadc
-      ConfigMap/production-agent-b9e06c82
-      ConfigMap/production-agent-c36bdcc3
+      ConfigMap/production-agent-7e791019
+      ConfigMap/production-agent-a7275234
+      ConfigMap/production-agent-13a103e2
       ConfigMap/production-config-2634f80a
       ConfigMap/production-gateway-c6090d9e
       ConfigMap/production-internal-auth-8e729965
       ConfigMap/production-verify-37a0b849
       ConfigMap/production-verify-7ae80c8d
       Job.batch/production-internal-auth-a1f29467
-      Job.batch/production-verify-a3759eca
+      Job.batch/production-verify-14b05f51
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -1173,11 +1173,11 @@ spec:
               - configMap:
                   name: production-config-2634f80a
               - configMap:
-                  name: production-agent-8971eadc
+                  name: production-agent-7e791019
               - configMap:
-                  name: production-agent-b9e06c82
+                  name: production-agent-a7275234
               - configMap:
-                  name: production-agent-c36bdcc3
+                  name: production-agent-13a103e2
               - configMap:
                   name: production-gateway-c6090d9e
         - name: internal-auth
@@ -1484,7 +1484,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-a3759eca
+  name: production-verify-14b05f51
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1497,7 +1497,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-b707cc15
+        cdk8s-redis-sentinel/verifies: production-35947a6e
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

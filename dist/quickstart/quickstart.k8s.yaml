@@ -839,9 +839,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-8971eadc
-      ConfigMap/quickstart-agent-b9e06c82
-      ConfigMap/quickstart-agent-c36bdcc3
+      ConfigMap/quickstart-agent-7e791019
+      ConfigMap/quickstart-agent-a7275234
+      ConfigMap/quickstart-agent-13a103e2
       ConfigMap/quickstart-auth-8e729965
       ConfigMap/quickstart-config-a4aa17c0
       ConfigMap/quickstart-gateway-c6090d9e
@@ -850,7 +850,7 @@ metadata:
       ConfigMap/quickstart-verify-7ae80c8d
       Job.batch/quickstart-auth-c94dccdb
       Job.batch/quickstart-internal-auth-9174ea2a
-      Job.batch/quickstart-verify-7ba25950
+      Job.batch/quickstart-verify-c7ebd537
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -1321,11 +1321,11 @@ spec:
               - configMap:
                   name: quickstart-config-a4aa17c0
               - configMap:
-                  name: quickstart-agent-8971eadc
+                  name: quickstart-agent-7e791019
               - configMap:
-                  name: quickstart-agent-b9e06c82
+                  name: quickstart-agent-a7275234
               - configMap:
-                  name: quickstart-agent-c36bdcc3
+                  name: quickstart-agent-13a103e2
               - configMap:
                   name: quickstart-gateway-c6090d9e
         - name: internal-auth
@@ -1634,7 +1634,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-7ba25950
+  name: quickstart-verify-c7ebd537
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1647,7 +1647,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-2c56c7a7
+        cdk8s-redis-sentinel/verifies: quickstart-06181349
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

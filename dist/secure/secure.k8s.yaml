@@ -717,16 +717,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-8971eadc
-      ConfigMap/secure-agent-b9e06c82
-      ConfigMap/secure-agent-c36bdcc3
+      ConfigMap/secure-agent-7e791019
+      ConfigMap/secure-agent-a7275234
+      ConfigMap/secure-agent-13a103e2
       ConfigMap/secure-config-9f14666c
       ConfigMap/secure-gateway-c6090d9e
       ConfigMap/secure-internal-auth-8e729965
       ConfigMap/secure-verify-37a0b849
       ConfigMap/secure-verify-7ae80c8d
       Job.batch/secure-internal-auth-7fb44e9c
-      Job.batch/secure-verify-ab521e55
+      Job.batch/secure-verify-79654355
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1270,11 +1270,11 @@ spec:
               - configMap:
                   name: secure-config-9f14666c
               - configMap:
-                  name: secure-agent-8971eadc
+                  name: secure-agent-7e791019
               - configMap:
-                  name: secure-agent-b9e06c82
+                  name: secure-agent-a7275234
               - configMap:
-                  name: secure-agent-c36bdcc3
+                  name: secure-agent-13a103e2
               - configMap:
                   name: secure-gateway-c6090d9e
         - name: internal-auth
@@ -1603,7 +1603,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-ab521e55
+  name: secure-verify-79654355
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1616,7 +1616,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-3591f86c
+        cdk8s-redis-sentinel/verifies: secure-cfa881a0
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

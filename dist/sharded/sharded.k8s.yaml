@@ -690,9 +690,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-8971eadc
-      ConfigMap/shard-a-agent-b9e06c82
-      ConfigMap/shard-a-agent-c36bdcc3
+      ConfigMap/shard-a-agent-7e791019
+      ConfigMap/shard-a-agent-a7275234
+      ConfigMap/shard-a-agent-13a103e2
       ConfigMap/shard-a-config-e60f6b82
       ConfigMap/shard-a-internal-auth-8e729965
       Job.batch/shard-a-internal-auth-a3b4b46f
@@ -1085,11 +1085,11 @@ spec:
               - configMap:
                   name: shard-a-config-e60f6b82
               - configMap:
-                  name: shard-a-agent-8971eadc
+                  name: shard-a-agent-7e791019
               - configMap:
-                  name: shard-a-agent-b9e06c82
+                  name: shard-a-agent-a7275234
               - configMap:
-                  name: shard-a-agent-c36bdcc3
+                  name: shard-a-agent-13a103e2
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1998,9 +1998,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-8971eadc
-      ConfigMap/shard-b-agent-b9e06c82
-      ConfigMap/shard-b-agent-c36bdcc3
+      ConfigMap/shard-b-agent-7e791019
+      ConfigMap/shard-b-agent-a7275234
+      ConfigMap/shard-b-agent-13a103e2
       ConfigMap/shard-b-config-e60f6b82
       ConfigMap/shard-b-internal-auth-8e729965
       Job.batch/shard-b-internal-auth-133c020e
@@ -2393,11 +2393,11 @@ spec:
               - configMap:
                   name: shard-b-config-e60f6b82
               - configMap:
-                  name: shard-b-agent-8971eadc
+                  name: shard-b-agent-7e791019
               - configMap:
-                  name: shard-b-agent-b9e06c82
+                  name: shard-b-agent-a7275234
               - configMap:
-                  name: shard-b-agent-c36bdcc3
+                  name: shard-b-agent-13a103e2
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -3306,9 +3306,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-8971eadc
-      ConfigMap/shard-c-agent-b9e06c82
-      ConfigMap/shard-c-agent-c36bdcc3
+      ConfigMap/shard-c-agent-7e791019
+      ConfigMap/shard-c-agent-a7275234
+      ConfigMap/shard-c-agent-13a103e2
       ConfigMap/shard-c-config-e60f6b82
       ConfigMap/shard-c-internal-auth-8e729965
       Job.batch/shard-c-internal-auth-22ae4973
@@ -3701,11 +3701,11 @@ spec:
               - configMap:
                   name: shard-c-config-e60f6b82
               - configMap:
-                  name: shard-c-agent-8971eadc
+                  name: shard-c-agent-7e791019
               - configMap:
-                  name: shard-c-agent-b9e06c82
+                  name: shard-c-agent-a7275234
               - configMap:
-                  name: shard-c-agent-c36bdcc3
+                  name: shard-c-agent-13a103e2
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -30,6 +30,7 @@ export class AddressRepair {
   private readonly schedule = new Periodic(REPAIR_POLL_MS);
   private memory: AddressRepairMemory = {};
   private isRunning = false;
+  private isRelayCurrent = false;
 
   constructor(
     private readonly context: TaskContext,
@@ -49,10 +50,15 @@ export class AddressRepair {
   private async repair(): Promise<void> {
     const { settings, plan, clock, log, transport } = this.context;
     const own = transport.localServer;
-    // With TLS the server announces its name, which does not change.
-    if (!settings.tls) await own?.replyTo(['CONFIG', 'SET', 'replica-announce-ip', plan.me]);
+    // With TLS the members use their names, which do not change.
+    if (settings.isDurable && !settings.tls && !this.isRelayCurrent) {
+      // The relay reads its peers' addresses only when it connects to the server. Its clients stay connected.
+      this.isRelayCurrent = (await own?.replyTo(['CLIENT', 'KILL', 'USER', 'gateway'])) !== undefined;
+    }
     const seenAt = clock.now();
     const { usage, master } = await this.observe();
+    if (!settings.tls && !usage.isUnknownToMaster)
+      await own?.replyTo(['CONFIG', 'SET', 'replica-announce-ip', plan.me]);
     const { orders, memory } = decideAddressRepair(usage, this.memory, clock.now());
     this.memory = memory;
     this.hooks.requestRestart(memory.restartReason, seenAt);
@@ -87,14 +93,13 @@ export class AddressRepair {
     return { usage, master };
   }
 
-  /** An agent that does not reply may already know the address, so it does not delay the repair. */
   private async isUnknownTo(master: MemberAddress): Promise<boolean> {
     const { settings, plan } = this.context;
     if (!settings.isDurable || settings.tls) return false;
     const status = await fetchText({ host: master, port: settings.agentPort, path: '/status', timeout: REPAIR_POLL_MS })
       .then(parseAgentStatus)
       .catch(() => undefined);
-    return status?.known?.plan.servers.includes(plan.me) === false;
+    return !status?.known?.plan.servers.includes(plan.me);
   }
 
   private async observeSentinel() {

@@ -65,7 +65,7 @@ export interface FormerAddressUse {
     readonly isOutdated: boolean;
     readonly listsFormerReplica: boolean;
   };
-  /** The master's agent lacks this pod's new address, so its relay would not count a replica that announces it. */
+  /** The master's agent has not confirmed this pod's new address, so its relay may not count a replica that announces it. */
   readonly isUnknownToMaster?: boolean;
   /** A switchover, an election or a failover is in progress. */
   readonly isChangingMaster: boolean;
@@ -88,9 +88,8 @@ export interface AddressRepairMemory {
  * | Condition | Action |
  * |---|---|
  * | The master does not reply, or is being replaced | Postpone these actions |
- * | The master's agent lacks this pod's new IP | Keep the replica's link |
  * | The local replica uses its master's old IP | Order its role again, with the new IP, once no full sync is running |
- * | The master lists the local replica under its old IP | Make the replica reconnect, once no full sync is running |
+ * | The master lists the local replica under its old IP | Make the replica reconnect, once no full sync is running and the master's agent knows the new IP |
  * | The Sentinel lists a replica under its old IP | Request its restart, once the master lists no old IP |
  * | The Sentinel predates the change, or reports the master's old IP | Request its restart once the master lists no old IP, or after 10 s |
  */
@@ -112,7 +111,7 @@ export function decideAddressRepair(
 
 function replicaOrders(use: FormerAddressUse): AddressRepairOrder[] {
   const { replica, master, isChangingMaster, isUnknownToMaster } = use;
-  if (!replica || !master || replica.isSyncing || isChangingMaster || isUnknownToMaster) return [];
+  if (!replica || !master || replica.isSyncing || isChangingMaster) return [];
   if (replica.usesFormerMaster) return ['follow-new-address'];
-  return master.listsThisReplicaAsFormer ? ['reconnect-to-master'] : [];
+  return master.listsThisReplicaAsFormer && !isUnknownToMaster ? ['reconnect-to-master'] : [];
 }

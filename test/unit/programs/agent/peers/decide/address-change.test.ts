@@ -62,7 +62,7 @@ describe('the repair', () => {
       { master: { listsThisReplicaAsFormer: true, listsFormerReplica: true } },
       ['reconnect-to-master'],
     ],
-    ['keeps the link until the master would count the replica', { ...stale, isUnknownToMaster: true }, []],
+    ["moves it without the master's agent", { ...stale, isUnknownToMaster: true }, ['follow-new-address']],
     [
       'does not announce an address that the master would not count',
       { master: { listsThisReplicaAsFormer: true, listsFormerReplica: true }, isUnknownToMaster: true },
