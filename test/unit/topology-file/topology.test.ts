@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Duration, Size } from 'cdk8s';
 import { expect, test } from 'vitest';
+import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { Auth, SentinelAuth } from '../../../src/constructs/auth/auth.js';
 import { Persistence } from '../../../src/constructs/kube/persistence.js';
 import { Spread } from '../../../src/constructs/kube/pod-options.js';
@@ -303,4 +304,16 @@ test('the topologies of this repository are valid', () => {
 test('a file that is passed twice is loaded once', () => {
   const file = join(CHARTS, 'cache.yaml');
   expect(loadTopologies([file, join(CHARTS, '../charts/cache.yaml')])).toHaveLength(1);
+});
+
+test.each([
+  ['durable', 'redis:7'],
+  ['durable', 'redis:7.4-alpine'],
+  ['durable', 'registry.example.com/our-redis:1.2'],
+  ['async', 'redis:7.2.11'],
+])('the %s profile accepts the image %s', (profile, image) => {
+  const { objects } = topologyManifest(
+    parseTopology('cache.yaml', `profile: ${profile}\nimages: { redis: "${image}" }`),
+  );
+  expect(JSON.stringify(objects)).toContain(`${image}"`);
 });
