@@ -50,6 +50,11 @@ export const CHANGES: readonly CatalogueFault[] = [
       await target.deployment.healthy(120);
     },
     async heal(target) {
+      // docs/day-2.md has this step for `async`. Without it, writes stop as they do in `durable`.
+      if (target.facts.profile === 'async') {
+        await target.becomes(5, 1);
+        await rolled(target);
+      }
       await target.becomes(3);
       await rolled(target);
     },
