@@ -16,6 +16,21 @@ async function rolled(target: ClusterTarget): Promise<void> {
 
 const planned = (): Guarantees => ({ ...switchedOver(), healthy: 60 });
 
+async function scale(target: ClusterTarget, servers: number, minReplicasToWrite?: number): Promise<void> {
+  await target.becomes(servers, minReplicasToWrite);
+  await rolled(target);
+}
+
+const SCALED_UP: Pick<CatalogueFault, 'needs' | 'shape' | 'inject'> = {
+  needs: 'nothing',
+  // Five pods must fit on three nodes.
+  shape: { spread: Spread.PREFERRED },
+  async inject(target) {
+    await scale(target, 5);
+    await target.deployment.healthy(120);
+  },
+};
+
 export const CHANGES: readonly CatalogueFault[] = [
   {
     name: 'password changed and pods rolled',
@@ -36,27 +51,22 @@ export const CHANGES: readonly CatalogueFault[] = [
     },
   },
   {
+    ...SCALED_UP,
     name: 'scaled from 3 to 5 and back',
     does: 'Scales the topology to five servers, waits until it is healthy, and scales it back to three.',
-    needs: 'nothing',
-    // Five pods must fit on three nodes.
-    shape: { spread: Spread.PREFERRED },
-    // With five servers, `durable` requires two replicas. During the scale-down, one of the remaining two
-    // is being replaced.
-    promises: ({ profile }) => (profile === 'durable' ? { ...planned(), outage: 10_000, goal: undefined } : planned()),
-    async inject(target) {
-      await target.becomes(5);
-      await rolled(target);
-      await target.deployment.healthy(120);
-    },
+    // With five servers, writes require two replicas, except in `cache`. During the scale-down, one of the remaining
+    // two is being replaced.
+    promises: ({ profile }) => (profile === 'cache' ? planned() : { ...planned(), outage: 10_000, goal: undefined }),
+    heal: (target) => scale(target, 3),
+  },
+  {
+    ...SCALED_UP,
+    name: 'scaled from 3 to 5 and back in two steps',
+    does: 'Scales the topology to five servers, lowers `minReplicasToWrite` to 1, and scales it back to three.',
+    promises: ({ profile }) => (profile === 'async' ? planned() : undefined),
     async heal(target) {
-      // docs/day-2.md has this step for `async`. Without it, writes stop as they do in `durable`.
-      if (target.facts.profile === 'async') {
-        await target.becomes(5, 1);
-        await rolled(target);
-      }
-      await target.becomes(3);
-      await rolled(target);
+      await scale(target, 5, 1);
+      await scale(target, 3);
     },
   },
 ];
