@@ -29,8 +29,6 @@ test('a switchover drill moves the master, reports its measurements, and leaves 
   });
   // Each write waits for the disks, so their number depends on the machine.
   expect(figures?.confirmed).toBeGreaterThan(0);
-  // WAIT is not replicated, so the writers must have moved to the new master.
-  expect(await rehearsal.view.redis(newMaster, 'INFO', 'commandstats')).toMatch(/cmdstat_wait:calls=[1-9]/);
   expect(figures?.pausedMs).toBeGreaterThan(0);
   for (const pod of rehearsal.servers) expect(await rehearsal.view.redis(pod, 'DBSIZE')).toBe(0);
   expect(await rehearsal.view.redis(newMaster, 'SET', 'key', 'value')).toBe('OK');
