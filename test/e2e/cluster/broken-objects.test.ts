@@ -49,6 +49,8 @@ beforeAll(async () => {
   // A new topology with `migrateTo` starts read-only.
   await shell.until('cdkrs recover cache --writable --yes', /as announced|is the master/);
   await topology.ready(180);
+  // The archiver takes the first backup, so that every run meets its pause between two backups.
+  await shell.until('cdkrs status cache', /recovery window: \d/);
   await shell.must('cdkrs backup cache');
   await healthy();
 });
@@ -67,9 +69,12 @@ async function verify(timeout = '60s') {
   return { code, causes: checks.filter(({ verdict }) => verdict !== 'healthy').map(({ found }) => found) };
 }
 
-function healthy(): Promise<true> {
+/** @param mayHaveGap whether all servers may have stopped. The archiver's next backup can then be ten minutes away. */
+function healthy(mayHaveGap = false): Promise<true> {
   return until('status is healthy', 180, async () => {
     const { code, causes } = await status();
+    const needsBackup = causes.some((cause) => cause.includes('waiting for a backup'));
+    if (mayHaveGap && needsBackup) await shell.must('cdkrs backup cache');
     return code === 0 || new Pending(causes.join(' '));
   });
 }
@@ -92,7 +97,7 @@ async function expectCause(id: string, breakIt: (reference: string) => Promise<u
       `--cascade=${kind === 'StatefulSet' ? 'orphan' : 'background'}`,
     );
     await topology.kubectl.create([{ ...body, metadata: { name, labels, annotations } } as KubeObject]);
-    if (kind === 'Deployment' || kind === 'StatefulSet') await healthy();
+    if (kind === 'Deployment' || kind === 'StatefulSet') await healthy(kind === 'StatefulSet');
   }
 }
 
