@@ -110,9 +110,11 @@ describe('the fault catalogue', () => {
     expect(new Set(names).size).toBe(names.length);
   });
 
-  it('guarantees in the durable profile that no acknowledged write is lost', () => {
+  it('applies to the durable profile, except for a step that synth refuses there', () => {
     const facts = factsOf(topologyOf('durable', 'redis'), 'durable');
-    expect(new Set(CATALOGUE.flatMap((fault) => fault.promises(facts)?.lost ?? []))).toEqual(new Set(['none']));
+    const leftOut = CATALOGUE.filter((fault) => !fault.promises(facts)).map(({ name }) => name);
+    expect(leftOut).toEqual(['scaled from 3 to 5 and back in two steps']);
+    expect(() => topologyOf('durable', 'redis', { servers: 5, minReplicas: 1 })).toThrow(/minReplicasToWrite/);
   });
 
   it.each(['async', 'cache'] as const)('guarantees in the %s profile that confirmed writes survive', (profile) => {
@@ -122,8 +124,8 @@ describe('the fault catalogue', () => {
 
   it('guarantees in the durable profile that no fault loses a write or causes a stale read', () => {
     const facts = factsOf(topologyOf('durable', 'redis'), 'durable');
-    for (const fault of CATALOGUE) {
-      expect(fault.promises(facts)).toMatchObject({ lost: 'none', twoMasters: 'never', staleReads: 'never' });
+    for (const promises of CATALOGUE.flatMap((fault) => fault.promises(facts) ?? [])) {
+      expect(promises).toMatchObject({ lost: 'none', twoMasters: 'never', staleReads: 'never' });
     }
   });
 
