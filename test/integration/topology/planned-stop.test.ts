@@ -73,10 +73,9 @@ it('switches over even if the master has reached maxclients', { tags: 'long' }, 
   const fillers = await Promise.all(
     Array.from({ length: 80 }, () => filler(rehearsal.endpoints.addressOf(master), rehearsal.endpoints.redisPort)),
   );
-  const refused = await rehearsal.view.redis(master, 'PING').catch((error: Error) => error.message);
-  expect(refused).toContain('max number of clients');
+  expect(fillers.map(({ reply }) => reply)).toContainEqual(expect.stringContaining('max number of clients'));
   await rehearsal.replacePod(master);
-  for (const socket of fillers) socket.destroy();
+  for (const { socket } of fillers) socket.destroy();
   const heir = await rehearsal.healthy();
   expect(heir).not.toBe(master);
   expect(timesLogged(rehearsal, master, 'switchover-completed')).toBe(1);
@@ -134,11 +133,13 @@ it('waits for lagging replicas despite repeated SIGTERMs, and logs that no repli
   for (const pod of replicas) expect(await rehearsal.view.redis(pod, 'STRLEN', 'late')).toBe(size);
 });
 
-/** Opens an idle connection that occupies a client slot. */
-function filler(host: string, port: number): Promise<Socket> {
+/** Opens an idle connection that occupies a client slot. Only a reply shows that the relay has passed it on. */
+function filler(host: string, port: number): Promise<{ socket: Socket; reply: string }> {
   return new Promise((resolve) => {
     const socket = connect(port, host);
     socket.on('error', () => {});
-    socket.on('connect', () => resolve(socket));
+    socket.on('data', (reply) => resolve({ socket, reply: String(reply) }));
+    socket.on('close', () => resolve({ socket, reply: '' }));
+    socket.write('PING\r\n');
   });
 }
