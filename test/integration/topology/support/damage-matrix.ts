@@ -41,8 +41,6 @@ function keysNamed(prefix: string, count: number): string[] {
 interface Recovery {
   /** The lowest number of correct keys on any server, once the topology is healthy. */
   readonly keys: number;
-  /** Whether every server has the keys that were written last, after a mark. */
-  readonly hasLastKeys: boolean;
   /** The highest number of correct keys that the engine and `redis-check-aof --fix` recover from one volume. */
   readonly keysByEngine: number;
   /** The output of `recover`. Undefined if the topology recovered without an operator. */
@@ -112,8 +110,7 @@ class DamagedTopology {
       const report = (await hasMaster()) ? undefined : await this.followRunbook();
       await rehearsal.healthy(RECOVERY_TIMEOUT_MS);
       const values = await Promise.all(servers.map((pod) => rehearsal.view.redis(pod, 'MGET', ...KEYS)));
-      const hasLastKeys = values.every((found) => Array.isArray(found) && LAST.every((key) => found.includes(key)));
-      return { keys: Math.min(...values.map(countCorrect)), hasLastKeys, keysByEngine, report };
+      return { keys: Math.min(...values.map(countCorrect)), keysByEngine, report };
     } finally {
       await crashAll(rehearsal);
     }
@@ -183,7 +180,7 @@ export async function checkDamagesOf(file: string, props: RedisSentinelProps, ha
   const holdsData = hasSnapshots ? file === SNAPSHOT : AOF_PARTS.includes(file);
   for (const [name, damage] of Object.entries(DAMAGES)) {
     for (const count of [1, 2, 3]) {
-      const { keys, hasLastKeys, keysByEngine, report } = await topology.recoverFrom(file, damage, count);
+      const { keys, keysByEngine, report } = await topology.recoverFrom(file, damage, count);
       const recovery = `${file} ${name} on ${count}: ${keys} keys ${report ? 'by the runbook' : 'automatically'}, ${keysByEngine} by the engine`;
       console.log(recovery);
       const hasIntactCopy = count === 1 || !holdsData;
@@ -192,8 +189,10 @@ export async function checkDamagesOf(file: string, props: RedisSentinelProps, ha
       // Only a lost end removes writes from a file for good. Any other loss needs an operator's consent.
       const hasLostEnd = file.endsWith('.incr.aof') && name !== 'corrupted in the middle';
       if (keys < ALL_KEYS && !hasLostEnd) expect.soft(report, recovery).toBeDefined();
-      // A salvage resumes at the first mark after an overwritten part.
-      if (file.endsWith('.incr.aof') && !hasLostEnd && count === 3) expect.soft(hasLastKeys, recovery).toBe(true);
+      // A salvage resumes at the first mark after an overwritten part, so it adds at least the last keys. The lagging
+      // replica wins instead if an earlier mark follows its damage, and saves even more.
+      if (file.endsWith('.incr.aof') && !hasLostEnd && count === 3)
+        expect.soft(keys, recovery).toBeGreaterThanOrEqual(keysByEngine + LAST.length);
       if (keys < ALL_KEYS - LAST.length && report) expect.soft(report, recovery).toMatch(/MISSING|ALTERED/);
     }
   }
