@@ -36,6 +36,10 @@ function makeRepository(): string {
   return clone;
 }
 
+function pinned(name: string): string {
+  return `${name}@${JSON.parse(readFileSync(join(root, 'node_modules', name, 'package.json'), 'utf8')).version}`;
+}
+
 const WAYS: [string, () => string][] = [
   ['an archive', () => `${PACK}\n${example('docs/getting-started.md', 'npm install', { [PACKAGE]: ARCHIVE })}`],
   [
@@ -65,6 +69,9 @@ describe.skipIf(!hasRegistry)('the documented commands (need an npm registry)', 
     'install %s in a new cdk8s app, whose first examples compile and give each server its own node',
     async (source) => {
       const shell = new Shell(folder, newApp());
+      // npm links a folder, so the app gets second copies of these. TypeScript accepts them only in the same version.
+      if (source === root)
+        await shell.must(`npm install --save-exact ${['cdk8s', 'constructs'].map(pinned).join(' ')}`);
       await shell.must(`${PACK}\n${example('README.md', 'npm install', { [PACKAGE]: source })}`);
       for (const page of ['README.md', 'docs/getting-started.md']) {
         shell.write({ 'main.ts': documentedMain(page, '.bind(') });
