@@ -25,6 +25,14 @@ export async function servers(replicas: number): Promise<PlainServer[]> {
   return all;
 }
 
+/** Waits until the archiver, which follows `replica`, has acknowledged the master's writes so far. */
+export async function untilRecorded(master: PlainServer, replica: PlainServer): Promise<void> {
+  const offsetIn = async (one: PlainServer, field: RegExp) =>
+    Number(field.exec(String(await one.ask('INFO', 'replication')))?.[1]);
+  const written = await offsetIn(master, /master_repl_offset:(\d+)/);
+  await until(async () => (await offsetIn(replica, /slave0:.*offset=(\d+)/)) >= written);
+}
+
 /** A topology whose master can change, and whose archive is recorded from one replica. */
 export function replicated(master: () => PlainServer, replica: PlainServer): BackupSource {
   return { ...sourceOf(replica), master: async () => master().endpoint };

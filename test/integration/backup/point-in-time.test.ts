@@ -1,10 +1,9 @@
 import { readdirSync, renameSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { readCatalog } from '../../../src/programs/backup/find.js';
 import type { PlainServer } from '../mover/support/plain-server.js';
-import { pastSecond, replicated, servers, startArchive, until } from './archive-support.js';
+import { pastSecond, replicated, servers, startArchive, until, untilRecorded } from './archive-support.js';
 import { hasRclone } from './real-store.js';
 import { backUp, restored } from './servers.js';
 import { FOLDER } from './source.js';
@@ -41,7 +40,7 @@ test.skipIf(!hasRclone)(
     real.comeBack();
     await write();
     await heir.ask('SET', 'newer', 'wrong');
-    await sleep(100);
+    await untilRecorded(heir, replica);
     await archive.stop();
     expect(events.map(({ event }) => event)).not.toContain('gap');
     expect((await readCatalog(store, 'shop')).incarnations[0]?.backups).toHaveLength(1);
