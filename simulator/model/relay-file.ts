@@ -1,4 +1,4 @@
-import type { FlushCallback, RelayFile } from '../../src/programs/gateway/drive/host.js';
+import type { FlushCallback, RelayFile } from '../../src/programs/gateway/release/host.js';
 import type { Process } from './process.js';
 import type { SimulatedServer } from './server.js';
 

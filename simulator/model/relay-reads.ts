@@ -1,4 +1,4 @@
-import type { KeyWatch, Witness } from '../../src/programs/gateway/drive/host.js';
+import type { KeyWatch, Witness } from '../../src/programs/gateway/release/host.js';
 import { keyOfEntry } from './history.js';
 import { COMMANDS } from './network.js';
 import type { Process } from './process.js';

@@ -8,8 +8,8 @@ import {
   type ReplicationView,
   type WaitCommand,
   type WaitResult,
-} from '../../src/programs/gateway/drive/host.js';
-import { Relay } from '../../src/programs/gateway/drive/relay.js';
+} from '../../src/programs/gateway/release/host.js';
+import { Relay } from '../../src/programs/gateway/release/relay.js';
 import type { Failure } from '../../src/redis/outcome.js';
 import type { SimulationEnvironment } from './environment.js';
 import { once } from './events.js';

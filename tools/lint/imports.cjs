@@ -2,7 +2,7 @@
 
 const DECIDE = '^src/programs/.+/decide/';
 const PROTOCOL = '^src/programs/agent/protocol/';
-const DRIVE = '^src/programs/.+/drive/';
+const DRIVE = ['^src/programs/.+/drive/', '^src/programs/gateway/release/'];
 /**
  * The modules that code in a `decide/` folder may import. biome.json bans clocks, timers and randomness in the same
  * modules.
@@ -86,6 +86,20 @@ const AGENT_ORDER = [
   'main',
 ];
 
+/** The gateway's folders, from the bottom. */
+const GATEWAY_ORDER = [
+  'settings',
+  'net',
+  'front',
+  'resp',
+  'release',
+  'evidence',
+  'session',
+  'report',
+  'start-relay',
+  'main',
+];
+
 /** The CLI's folders, from the bottom. A subcommand may use the code of an earlier one. */
 const CLI_ORDER = [
   'shared',
@@ -163,6 +177,8 @@ const rules = [
     'topology',
   ]),
   ...agentRules,
+  ...orderRules('programs/gateway', GATEWAY_ORDER),
+  listedRule('programs/gateway', GATEWAY_ORDER),
   ...orderRules('cli', CLI_ORDER),
   listedRule('cli', CLI_ORDER),
   {

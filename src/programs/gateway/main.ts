@@ -25,10 +25,10 @@ import {
 } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { renderMetrics } from '../runtime/metrics.js';
-import { terminatorOptions } from './certificate.js';
 import { frontMetrics, refusedBy, startFronts } from './front/fronts.js';
-import { type RelaySettings, type RunningRelay, startRelay } from './relay/start.js';
+import { terminatorOptions } from './net/certificate.js';
 import { type GatewaySettings, readSettings } from './settings.js';
+import { type RelaySettings, type RunningRelay, startRelay } from './start-relay.js';
 
 async function main(): Promise<void> {
   // The first process of a container ignores SIGTERM unless it has a handler.

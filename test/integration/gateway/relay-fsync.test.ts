@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { MasterFile } from '../../../src/programs/gateway/relay/master-file.js';
+import { MasterFile } from '../../../src/programs/gateway/evidence/master-file.js';
 import { RELAYED_PROGRAMS } from '../mover/support/plain-server.js';
 import { relayedMaster, until } from './relayed-servers.js';
 

@@ -2,7 +2,7 @@
 
 import { rmSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { RelaySettings } from '../../../src/programs/gateway/relay/start.js';
+import type { RelaySettings } from '../../../src/programs/gateway/start-relay.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { freePort } from '../../support/free-port.js';
 import { everyWrite } from '../engines/write-commands.js';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { RelayAccess, RelayEvent } from '../../../src/contract/relay.js';
-import { type RelaySettings, startRelay } from '../../../src/programs/gateway/relay/start.js';
+import { type RelaySettings, startRelay } from '../../../src/programs/gateway/start-relay.js';
 import { Connection, type ConnectionOptions } from '../../../src/redis/connection.js';
 import { freePort } from '../../support/free-port.js';
 import { server as plainServer } from '../backup/servers.js';

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { connect, createServer, type NetConnectOpts, type Server, type Socket } from 'node:net';
-import type { TlsListenerOptions } from '../certificate.js';
+import type { TlsListenerOptions } from '../net/certificate.js';
+import { TlsTerminator } from '../net/tls-terminator.js';
 import { type AddressMapper, ReplyRewriter, rewriteAddresses } from './reply-rewriter.js';
-import { TlsTerminator } from './tls-terminator.js';
 
 export interface FrontOptions {
   readonly port: number;

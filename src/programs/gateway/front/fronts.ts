@@ -5,7 +5,7 @@ import { EXTERNAL_FRONT_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
 import { createLogger, type Logger } from '../../runtime/log.js';
 import { readSavedAddresses } from '../../runtime/member-addresses.js';
 import { counter, gauge, type MetricFamily, type MetricSample } from '../../runtime/metrics.js';
-import { terminatorOptions } from '../certificate.js';
+import { terminatorOptions } from '../net/certificate.js';
 import type { GatewaySettings } from '../settings.js';
 import { Front, type FrontOptions, type LimitReason } from './front.js';
 import { toExternal, toRelay, toRelayByName } from './reply-rewriter.js';

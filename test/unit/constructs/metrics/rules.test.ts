@@ -48,7 +48,7 @@ function ofAgent(): string[] {
 
 /** Returns the names of the relay's metrics. It reads the source, because a relay starts only beside a server. */
 function ofRelay(): string[] {
-  const source = ['start', 'report'].map((file) => read(`src/programs/gateway/relay/${file}.ts`)).join();
+  const source = ['start-relay', 'report'].map((file) => read(`src/programs/gateway/${file}.ts`)).join();
   const names = [...source.matchAll(/'(relay_\w+)'/g)].map(([, name]) => `redis_sentinel_gateway_${name}`);
   return names.flatMap((name) => (name.endsWith('_seconds') ? [name, `${name}_bucket`, `${name}_count`] : name));
 }

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { checkReadBuffer } from '../../../../src/programs/gateway/relay/read-buffer.js';
+import { checkReadBuffer } from '../../../../src/programs/gateway/net/read-buffer.js';
 
 it('accepts this version of Node.js', async () => {
   await expect(checkReadBuffer('127.0.0.1')).resolves.toBeUndefined();

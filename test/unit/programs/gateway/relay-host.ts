@@ -9,8 +9,8 @@ import type {
   RelaySession,
   WaitResult,
   Witness,
-} from '../../../../src/programs/gateway/drive/host.js';
-import { Relay } from '../../../../src/programs/gateway/drive/relay.js';
+} from '../../../../src/programs/gateway/release/host.js';
+import { Relay } from '../../../../src/programs/gateway/release/relay.js';
 import type { Failure } from '../../../../src/redis/outcome.js';
 
 type Result = WaitResult | Failure;

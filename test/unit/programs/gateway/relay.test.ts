@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { nextWait } from '../../../../src/programs/gateway/drive/confirming-peers.js';
-import type { PeerReply, RelaySession, WaitResult } from '../../../../src/programs/gateway/drive/host.js';
+import type { PeerReply, RelaySession, WaitResult } from '../../../../src/programs/gateway/release/host.js';
+import { nextWait } from '../../../../src/programs/gateway/release/rules.js';
 import type { Failure } from '../../../../src/redis/outcome.js';
 import { ScriptedHost } from './relay-host.js';
 

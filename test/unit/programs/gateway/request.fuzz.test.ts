@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { kindOf } from '../../../../src/programs/gateway/relay/commands.js';
-import { INCOMPLETE, Request } from '../../../../src/programs/gateway/relay/request.js';
-import { ValueScanner } from '../../../../src/programs/gateway/relay/value-scanner.js';
+import { kindOf } from '../../../../src/programs/gateway/resp/commands.js';
+import { INCOMPLETE, Request } from '../../../../src/programs/gateway/resp/request.js';
+import { ValueScanner } from '../../../../src/programs/gateway/resp/value-scanner.js';
 import { encode } from '../../../../src/redis/encode.js';
 
 const RUNS = { seed: 1, numRuns: 2000 };

@@ -5,9 +5,9 @@
 // which the server has accepted the same `Setup`.
 
 import { connect } from 'node:net';
+import { type BufferBudget, copyOf, Wire } from '../net/wire.js';
+import { ValueScanner } from '../resp/value-scanner.js';
 import type { Setup } from './login.js';
-import { ValueScanner } from './value-scanner.js';
-import { type BufferBudget, copyOf, Wire } from './wire.js';
 
 /** Larger requests gain nothing from sharing. */
 export const MAX_SHARED_REQUEST_BYTES = 1024;

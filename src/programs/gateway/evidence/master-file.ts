@@ -2,7 +2,7 @@ import { closeSync, fdatasync, fstatSync, openSync, readFileSync, statSync } fro
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { MANIFEST, parseManifest } from '../../../redis/aof-manifest.js';
-import type { FileSize, FlushCallback, RelayFile } from '../drive/host.js';
+import type { FileSize, FlushCallback, RelayFile } from '../release/host.js';
 
 /** After a slower fsync, the server fsyncs by itself. A hung disk then stops the server, which causes a failover. */
 const SLOW_FSYNC_MS = 250;

@@ -2,7 +2,7 @@ import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
 import type { RelayAccess } from '../../../contract/relay.js';
 import { Connection } from '../../../redis/connection.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import { RELAY_WAIT_MS } from '../drive/host.js';
+import { RELAY_WAIT_MS } from '../release/host.js';
 
 /**
  * PUBLISH would cause an endless loop: its message would reach clients that run `PSUBSCRIBE *`, and delivering it would

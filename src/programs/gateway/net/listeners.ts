@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
-import type { TlsListenerOptions } from '../certificate.js';
-import { TlsTerminator } from '../front/tls-terminator.js';
+import type { TlsListenerOptions } from './certificate.js';
 import { withReadBuffer } from './read-buffer.js';
+import { TlsTerminator } from './tls-terminator.js';
 import type { SocketOpener } from './wire.js';
 
 /**

@@ -12,7 +12,7 @@ import {
   type ReplicationView,
   type WaitCommand,
   type WaitResult,
-} from '../drive/host.js';
+} from '../release/host.js';
 import { type AckRequester, MARKER, SET_NAME } from './ack-requester.js';
 
 /** How often a link sends a command, so that the server's `timeout` setting does not close it. */

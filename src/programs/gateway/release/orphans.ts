@@ -1,5 +1,5 @@
-import { inherits, inheritsWrite } from './confirming-peers.js';
 import type { NewClient, RelaySession, ReplicationView } from './host.js';
+import { inherits, inheritsWrite } from './rules.js';
 
 export interface HeldReply {
   readonly session: RelaySession;

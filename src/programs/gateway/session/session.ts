@@ -1,10 +1,10 @@
 import { connect } from 'node:net';
 import { EVIDENCE_WINDOW_MS, type HostConnections } from '../../../contract/evidence.js';
-import type { RelayPort, RelaySession } from '../drive/host.js';
-import type { Relay } from '../drive/relay.js';
+import { copyOf, SMALL_READ_BYTES, type SocketOpener, Wire } from '../net/wire.js';
+import type { RelayPort, RelaySession } from '../release/host.js';
+import type { Relay } from '../release/relay.js';
 import { type Entry, errorReplies, Outbox, UNDECIDED, UNHELD } from './outbox.js';
 import { countRequests, mayWrite, Router, type RouterServices, type RouterSession } from './router.js';
-import { copyOf, SMALL_READ_BYTES, type SocketOpener, Wire } from './wire.js';
 
 /** The interval of `Session.tick()`. It is half of the shortest `timeout` that a server can have. */
 export const SESSION_TICK_MS = 500;

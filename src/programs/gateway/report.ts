@@ -1,6 +1,6 @@
-import { CLOSE_REASONS, type CloseReason, type RelayEvent } from '../../../contract/relay.js';
-import type { Logger } from '../../runtime/log.js';
-import { counter, Histogram, type MetricFamily } from '../../runtime/metrics.js';
+import { CLOSE_REASONS, type CloseReason, type RelayEvent } from '../../contract/relay.js';
+import type { Logger } from '../runtime/log.js';
+import { counter, Histogram, type MetricFamily } from '../runtime/metrics.js';
 
 const LOG_INTERVAL_MS = 1000;
 

@@ -1,4 +1,4 @@
-import type { BufferBudget, Wire } from './wire.js';
+import type { BufferBudget, Wire } from '../net/wire.js';
 
 /** The ticket of bytes that need no confirmation. */
 export const UNHELD = 0;

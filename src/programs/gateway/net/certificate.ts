@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CURRENT_CERTIFICATE_FILE } from '../../contract/paths.js';
-import { TLS_FILES } from '../runtime/tls-files.js';
-import type { GatewaySettings } from './settings.js';
+import { CURRENT_CERTIFICATE_FILE } from '../../../contract/paths.js';
+import { TLS_FILES } from '../../runtime/tls-files.js';
+import type { GatewaySettings } from '../settings.js';
 
 /** A certificate, its private key and the trusted CAs, in PEM format. */
 export type CertificateFiles = Readonly<Record<keyof typeof TLS_FILES, string>>;

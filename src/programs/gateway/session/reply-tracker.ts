@@ -1,8 +1,8 @@
-import { sizeOfKeys } from '../drive/changed-keys.js';
-import { type CommandKind, isOrdinary, onlyReads } from './commands.js';
+import { type BufferBudget, copyOf } from '../net/wire.js';
+import { sizeOfKeys } from '../release/changed-keys.js';
+import { type CommandKind, isOrdinary, onlyReads } from '../resp/commands.js';
+import { ValueScanner } from '../resp/value-scanner.js';
 import { Login } from './login.js';
-import { ValueScanner } from './value-scanner.js';
-import { type BufferBudget, copyOf } from './wire.js';
 
 const [PLUS, MINUS, ONE, NINE] = [0x2b, 0x2d, 0x31, 0x39];
 const COLLECTIONS = [...Buffer.from('$*~')];

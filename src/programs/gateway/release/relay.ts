@@ -1,7 +1,6 @@
 import type { CloseReason, RelayAccess } from '../../../contract/relay.js';
 import { describe, type Failure } from '../../../redis/outcome.js';
 import { CleanReads, type ReadCallback } from './clean-reads.js';
-import { hasWritten, nextWait } from './confirming-peers.js';
 import { GroupCommit } from './group-commit.js';
 import type {
   FileSize,
@@ -15,6 +14,7 @@ import type {
 } from './host.js';
 import { type Batch, Orphans, sessionsOf } from './orphans.js';
 import { PeerWatch } from './peer-watch.js';
+import { hasWritten, nextWait } from './rules.js';
 
 /** How long replies wait while most other servers are down, or while a replica's own server stalls. */
 const MAX_STALL_MS = 30_000;

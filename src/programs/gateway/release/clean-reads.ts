@@ -1,7 +1,7 @@
 import type { RelayAccess } from '../../../contract/relay.js';
 import { ChangedKeys, sizeOfKeys } from './changed-keys.js';
-import { isStillInTerm } from './confirming-peers.js';
 import type { KeyWatch, RelayHost, Witness } from './host.js';
+import { isStillInTerm } from './rules.js';
 
 const TICK_MS = 100;
 /** Reads whose check takes longer wait for a confirmation instead. */

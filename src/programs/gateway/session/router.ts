@@ -1,11 +1,11 @@
 import { encodeCommands } from '../../../redis/encode.js';
-import { type CommandKind, isOrdinary, keysOf, kindOf, touchesData } from './commands.js';
+import type { BufferBudget } from '../net/wire.js';
+import { type CommandKind, isOrdinary, keysOf, kindOf, touchesData } from '../resp/commands.js';
+import { INCOMPLETE, Request } from '../resp/request.js';
+import { ValueScanner } from '../resp/value-scanner.js';
 import { type RelayPorts, withPublishedPorts } from './published-ports.js';
 import { isRefusal, type ReplyEditor, type ReplyReceiver, ReplyTracker } from './reply-tracker.js';
-import { INCOMPLETE, Request } from './request.js';
 import { MAX_SHARED_REQUEST_BYTES, type SharedConnections, type Sharer } from './shared-connections.js';
-import { ValueScanner } from './value-scanner.js';
-import type { BufferBudget } from './wire.js';
 
 /** After a pipeline or a large reply, this many commands use the client's own connection, because more are likely. */
 const OWN_AFTER_PIPELINE = 16;

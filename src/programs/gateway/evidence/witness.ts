@@ -1,7 +1,7 @@
 import { TERM_COMMAND } from '../../../contract/relay.js';
 import { Connection } from '../../../redis/connection.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import type { Witness } from '../drive/host.js';
+import type { Witness } from '../release/host.js';
 
 const RECONNECT_MS = 1000;
 const IDLE_TIMEOUT_MS = 3000;

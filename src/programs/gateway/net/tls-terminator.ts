@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { createServer, type Server } from 'node:tls';
-import type { CertificateFiles, TlsListenerOptions } from '../certificate.js';
+import type { CertificateFiles, TlsListenerOptions } from './certificate.js';
 
 /** Performs TLS handshakes with the same certificate and the same client verification as the pod's server and Sentinel. */
 export class TlsTerminator {

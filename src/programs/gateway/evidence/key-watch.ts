@@ -2,7 +2,7 @@ import { Connection } from '../../../redis/connection.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { isList } from '../../../redis/outcome.js';
 import { LIMITS } from '../../../redis/parser.js';
-import type { KeyWatch } from '../drive/host.js';
+import type { KeyWatch } from '../release/host.js';
 
 /** A larger list of changed keys closes the connection. */
 const MAX_REPORT_BYTES = 2 ** 20;
