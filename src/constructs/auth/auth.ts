@@ -216,8 +216,8 @@ export interface ApplicationUser {
   /**
    * ACL rules for commands and categories, applied in order. Commands that no rule allows are denied. Clients need INFO
    * and ROLE to check a server's role. If `keys` or `channels` restricts the user, commands that ignore those patterns
-   * (such as SCAN, FLUSHDB and PUBSUB) are denied unless a rule names them, as in `+scan`.
-   * @default ['+@all', '-@admin', '-@dangerous', '-function', '-script|debug', '+info', '+role']
+   * (such as SCAN, KEYS, FLUSHDB and PUBSUB) are denied unless a rule names them, because they reach the other users' keys.
+   * @default - with all keys, the commands of the `default` user. Otherwise, also without `@dangerous` and `FUNCTION`
    */
   readonly commands?: readonly string[];
   /**

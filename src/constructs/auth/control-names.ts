@@ -31,7 +31,7 @@ export function publishExceptControlChannels(): string[] {
 }
 
 /** Splits a user's key pattern, such as `%R~shop:*`, into its permissions (`R`, `W` or `RW`) and its glob pattern. */
-function parseKeyPattern(pattern: string): { readonly access: string; readonly glob: string } {
+export function parseKeyPattern(pattern: string): { readonly access: string; readonly glob: string } {
   const [prefix = '', access = 'RW'] = /^%(R|W|RW)~/.exec(pattern) ?? [];
   return { access, glob: pattern.slice(prefix.length) };
 }
@@ -93,7 +93,7 @@ export function controlChannelMatching(pattern: string): string | undefined {
  * Whether a Redis glob pattern matches a name. It does not backtrack, so a pattern with many `*` cannot take
  * exponential time.
  */
-function matches(glob: string, name: string): boolean {
+export function matches(glob: string, name: string): boolean {
   // Redis also accepts a character class that is never closed.
   const tokens = glob.match(/\[(?:\\.|[^\]])*\]?|\\.|./gs) ?? [];
   let positions = [0];

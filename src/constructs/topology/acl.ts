@@ -40,7 +40,7 @@ export interface AclProps {
 }
 
 /**
- * The ACL rules for the commands that an application may run by default.
+ * The ACL rules for the commands of a user that is restricted to some keys, unless it sets `commands`.
  *
  * `FUNCTION` is denied, because function libraries are shared: by replacing a library, a user could make other users
  * run its code. `SCRIPT DEBUG` is denied because it blocks the server, or forks it once for each connection. It needs
@@ -54,11 +54,14 @@ const DEFAULT_COMMANDS: readonly string[] = [
   '-script|debug',
   '+info',
   '+role',
+  '+module|list',
+  '+lastsave',
 ];
 
 /**
- * The ACL rules for the commands of the default user: all data commands, and no administrative ones. `MIGRATE` would
- * connect the server to any address. Queue libraries find their workers with `CLIENT LIST`.
+ * The ACL rules for the commands of the default user, and of a user with all keys: all data commands, and no
+ * administrative ones except for lookups. `MIGRATE` would connect the server to any address. Queue libraries find their
+ * workers with `CLIENT LIST`, and search libraries test for their module with `MODULE LIST`.
  */
 const DEFAULT_USER_COMMANDS: readonly string[] = [
   '+@all',
@@ -67,6 +70,8 @@ const DEFAULT_USER_COMMANDS: readonly string[] = [
   '-script|debug',
   '+role',
   '+client|list',
+  '+module|list',
+  '+lastsave',
 ];
 
 const ALL_PERMISSIONS: readonly string[] = ['~*', '&*', '+@all'];
@@ -94,11 +99,7 @@ export function serverUsers(props: AclProps): string {
     [BACKUP_USER]: ['%R~*', ...commands('ping info role psync replconf', 'select scan dump pexpiretime function|dump')],
   };
   return lines({
-    default: defaultUserRules(
-      defaultUser,
-      defaultUser.servers,
-      applicationPermissions({ commands: DEFAULT_USER_COMMANDS }, unsafe),
-    ),
+    default: defaultUserRules(defaultUser, defaultUser.servers, applicationPermissions({}, unsafe)),
     agent: [
       `~${MARK_KEY}`,
       ...commands(
@@ -159,12 +160,13 @@ export function serverUsers(props: AclProps): string {
  * They may not use `PUBLISH`, because a Sentinel trusts every message that is published to it.
  */
 export function sentinelUsers(props: AclProps): string {
-  const { users = [], defaultUser, hasMoverUser, isBackedUp } = props;
+  const { users = [], defaultUser, engine, hasMoverUser, isBackedUp } = props;
   const backup = isBackedUp && { [BACKUP_USER]: commands('ping sentinel|get-master-addr-by-name') };
   const discoveryCommands = commands(
     'subscribe psubscribe unsubscribe punsubscribe info role sentinel|get-master-addr-by-name',
     'sentinel|master sentinel|masters sentinel|replicas sentinel|slaves sentinel|sentinels sentinel|myid',
     'sentinel|ckquorum',
+    ...(engine === 'valkey' ? ['sentinel|get-primary-addr-by-name sentinel|primary sentinel|primaries'] : []),
   );
   const application = ['&*', '-@all', '+@connection', '-@admin', '-@dangerous', ...discoveryCommands.slice(1)];
   return lines({
@@ -204,7 +206,7 @@ function applicationPermissions(
   {
     keys = ['*'],
     channels = keys.flatMap((pattern) => channelOf(pattern) ?? []),
-    commands: chosen = DEFAULT_COMMANDS,
+    commands: chosen = coversAllKeys(keys, 'R') && coversAllKeys(keys, 'W') ? DEFAULT_USER_COMMANDS : DEFAULT_COMMANDS,
   }: Omit<ApplicationUser, 'name'>,
   unsafe: readonly string[],
 ): string[] {

@@ -17,12 +17,16 @@ const SIMILAR = [
 const DENIED = /NOPERM|can't publish|no permissions/i;
 
 describe.each(INSTALLED)('a listed user on $kind', (engine) => {
-  const users = [{ name: 'shop' }, { name: 'reader', keys: ['*'], commands: ['+@all', '-@pubsub'] }];
+  const users = [
+    { name: 'shop' },
+    { name: 'reader', keys: ['*'], commands: ['+@all', '-@pubsub'] },
+    { name: 'blog', keys: ['blog:*'] },
+  ];
   const acl = serverUsers({ users, defaultUser: { servers: true, sentinels: 'same' }, engine: engine.kind }).replace(
     /^user default .*/,
     '',
   );
-  const config = acl.replace(/^user (shop|reader) /gm, '$&on nopass ');
+  const config = acl.replace(/^user (shop|reader|blog) /gm, '$&on nopass ');
   const as = (user: string) => ['--user', user, '--pass', 'any', '--no-auth-warning'];
 
   it('can publish on every channel except the control channels, also from a script', () =>
@@ -66,14 +70,30 @@ describe.each(INSTALLED)('a listed user on $kind', (engine) => {
       expect(ask(...as('shop'), 'EVALSHA', sha, '0')).toBe('1');
     }));
 
-  it("can call another user's function, but cannot replace or delete it", () =>
+  it('has the data commands of the default user if it has all keys', () =>
+    withServer(engine, config, async ({ ask }) => {
+      for (const command of ['KEYS *', 'SORT list', 'FLUSHDB', 'FUNCTION LIST', 'CLIENT LIST'])
+        expect(ask(...as('shop'), ...command.split(' ')), command).not.toMatch(DENIED);
+      for (const command of ['CONFIG GET dir', 'MIGRATE 127.0.0.1 1 a 0 1', 'ACL LIST'])
+        expect(ask(...as('shop'), ...command.split(' ')), command).toMatch(DENIED);
+    }));
+
+  it('can look up the modules and the last save', () =>
+    withServer(engine, config, async ({ ask }) => {
+      for (const user of ['shop', 'blog']) {
+        expect(ask('ACL', 'DRYRUN', user, 'MODULE', 'LIST')).toBe('OK');
+        expect(ask(...as(user), 'LASTSAVE')).toMatch(/^\d+$/);
+      }
+    }));
+
+  it("can call another user's function with restricted keys, but cannot replace or delete it", () =>
     withServer(engine, config, async ({ ask }) => {
       const library = (result: number) =>
         `#!lua name=lib\nredis.register_function('f', function() return ${result} end)`;
       expect(ask('FUNCTION', 'LOAD', library(1))).toBe('lib');
-      expect(ask(...as('shop'), 'FUNCTION', 'LOAD', 'REPLACE', library(2))).toMatch(DENIED);
-      expect(ask(...as('shop'), 'FUNCTION', 'DELETE', 'lib')).toMatch(DENIED);
-      expect(ask(...as('shop'), 'FCALL', 'f', '0')).toBe('1');
+      expect(ask(...as('blog'), 'FUNCTION', 'LOAD', 'REPLACE', library(2))).toMatch(DENIED);
+      expect(ask(...as('blog'), 'FUNCTION', 'DELETE', 'lib')).toMatch(DENIED);
+      expect(ask(...as('blog'), 'FCALL', 'f', '0')).toBe('1');
     }));
 });
 

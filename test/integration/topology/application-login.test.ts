@@ -24,6 +24,7 @@ const DATA_COMMANDS = [
   'FUNCTION LIST',
   'PUBLISH news x',
   'ROLE',
+  'MODULE LIST',
   'FLUSHDB',
   'FLUSHALL',
 ];
@@ -66,7 +67,12 @@ it.for<[string, RedisSentinelProps]>([
   }
 
   const { password = '' } = endpoints;
-  if (rehearsal.engine === 'redis') {
+  if (rehearsal.engine === 'valkey') {
+    for (const lookup of ['GET-PRIMARY-ADDR-BY-NAME mymaster', 'PRIMARY mymaster', 'PRIMARIES']) {
+      const outcome = await ask({ host, port: SENTINEL_PORT }, ['SENTINEL', ...lookup.split(' ')]);
+      expect(outcome.kind, lookup).toBe('reply');
+    }
+  } else {
     for (const command of FIELD_TTLS) {
       const outcome = await ask({ host, port: endpoints.redisPort, password }, command.split(' '));
       expect(outcome, command).toMatchObject({ message: expect.stringMatching(/^NOPERM|^ERR unknown command/) });

@@ -42,14 +42,25 @@ describe('ACL permissions', () => {
 
   it('of applications are as configured, and exclude dangerous commands by default', () => {
     const { shop, report } = rights(withUsers().config, 'users.acl');
-    const defaults = ['-@all', '+@all', '-@admin', '-@dangerous', '-function', '-script|debug', '+info', '+role'];
+    const defaults = [
+      '-@all',
+      '+@all',
+      '-@admin',
+      '-@dangerous',
+      '-function',
+      '-script|debug',
+      '+info',
+      '+role',
+      '+module|list',
+      '+lastsave',
+    ];
     const unconfined =
       '-scan -randomkey -keys -client|tracking -flushdb -flushall -swapdb -georadius -georadiusbymember -pubsub'.split(
         ' ',
       );
     expect(shop).toEqual(['~shop:*', '&shop:*', ...defaults, ...unconfined]);
     expect(report?.slice(0, 2)).toEqual(['%R~*', '~[^r]*']);
-    expect(report?.join(' ')).toContain(` &* ${defaults.join(' ')} -publish (+publish `);
+    expect(report).toEqual(rights(synth({ allowHashFieldTtls: true }).config, 'users.acl').default);
     const granted = { keys: ['%R~a:*', 'b'], channels: [], commands: ['+get', '+config|get'] };
     const { odd } = rights(
       synth({ allowHashFieldTtls: true, auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...granted }] }) }).config,

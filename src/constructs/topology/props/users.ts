@@ -1,6 +1,12 @@
 import { MARK_KEY } from '../../../contract/agent-keys.js';
 import { type ApplicationUser, type Auth, type AuthOptions, DEFAULT_USERS, RESERVED_USERS } from '../../auth/auth.js';
-import { allowsWritingMark, channelOf, controlChannelMatching } from '../../auth/control-names.js';
+import {
+  allowsWritingMark,
+  channelOf,
+  controlChannelMatching,
+  matches,
+  parseKeyPattern,
+} from '../../auth/control-names.js';
 import { listedUsers, secretsOf } from '../../auth/password.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { nearest } from '../../schema/nearest.js';
@@ -95,6 +101,38 @@ export function* userRules(auth: Auth, topology: string): Generator<Violation> {
     }
   }
   yield* uniquenessRules(auth, users, topology);
+  yield* overlapRules(users);
+}
+
+/**
+ * Rejects a pattern that reaches into another user's keys or channels by accident, as `shop*` does with `shopping:*`.
+ * Sharing is deliberate if the user has `*`, has the other pattern too, or has a prefix of it that ends in a separator.
+ */
+function* overlapRules(users: readonly ApplicationUser[]): Generator<Violation> {
+  for (const prop of ['keys', 'channels'] as const) {
+    const globsOf = (user: ApplicationUser) => (user[prop] ?? []).map((pattern) => parseKeyPattern(pattern).glob);
+    for (const [index, user] of users.entries()) {
+      const own = globsOf(user);
+      const foreign = users.flatMap((other) => globsOf(other).map((glob) => ({ glob, owner: other.name })));
+      for (const [position, glob] of own.entries()) {
+        const reached = foreign.find((other) => !own.includes(other.glob) && reachesByAccident(glob, other.glob));
+        if (!reached) continue;
+        yield {
+          path: ['auth', 'users', index, prop, position],
+          message: `The pattern '${glob}' of the user '${user.name}' also matches '${reached.glob}' of the user '${reached.owner}'. Use a prefix that ends in a separator, such as "${user.name}:*". To share those ${prop}, add "${reached.glob}" to the '${prop}' of '${user.name}'.`,
+        };
+      }
+    }
+  }
+}
+
+/** Matches a pattern that is `*`, or a prefix that ends in a separator, followed by `*`. */
+const WHOLE_PREFIX = /^([^*?[]*[^\p{L}\p{N}*?[\]])?\*$/u;
+
+function reachesByAccident(glob: string, other: string): boolean {
+  // The character 0x01 stands for the other pattern's wildcards, because no pattern can contain it.
+  const example = other.replaceAll(/\[[^\]]*\]|[*?]/g, '\x01');
+  return other !== '*' && /[*?[]/.test(glob) && !WHOLE_PREFIX.test(glob) && matches(glob, example);
 }
 
 /** A valid user name. It must also work as a key of a Secret and as a file name. */

@@ -29,7 +29,6 @@ export const REFUSED_BY_SERVERS: readonly Tried[] = [
       'FAILOVER',
       'DEBUG SLEEP 0',
       'MODULE LOAD /tmp/x.so',
-      'MODULE LIST',
       'FLUSHALL',
       'FLUSHDB',
       'SWAPDB 0 1',

@@ -192,3 +192,39 @@ test('errors in a topology file include the position', () => {
   const unknown = 'auth:\n  secret: {}\n  users:\n    - { name: shop, key: "a" }\n';
   expect(() => parseTopology('cache.yaml', unknown)).toThrow(/did you mean 'keys'\?/);
 });
+
+describe.each(['keys', 'channels'] as const)("a pattern that matches another user's %s", (prop) => {
+  const violationsOf = (own: readonly string[], other: string) => {
+    const users = [
+      { name: 'shop', keys: ['a'], [prop]: own },
+      { name: 'blog', keys: ['b'], [prop]: [other] },
+    ];
+    return resolve(Auth.fromSecret(undefined, { users })).violations ?? [];
+  };
+
+  it.each([
+    ['shop*', 'shopping:*'],
+    ['team1*', 'team10'],
+    ['*shop*', 'workshop:*'],
+    ['shop?*', 'shops:{a}:*'],
+    ['app:1*', 'app:12:*'],
+  ])('is rejected if that looks like an accident: %s and %s', (own, other) => {
+    expect(violationsOf([own], other)).toEqual([
+      {
+        path: ['auth', 'users', 0, prop, 0],
+        message: expect.stringContaining(`matches '${other}' of the user 'blog'`),
+      },
+    ]);
+  });
+
+  it.each([
+    [['shop:*'], 'shop:public:*'],
+    [['shop:*'], 'shop:*'],
+    [['*'], 'blog:*'],
+    [['shop*'], '*'],
+    [['shop*', 'shopping:*'], 'shopping:*'],
+    [['{shop}*'], '{shop}:public:*'],
+  ])('is accepted if that is deliberate: %j and %s', (own, other) => {
+    expect(violationsOf(own, other)).toEqual([]);
+  });
+});
