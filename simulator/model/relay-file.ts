@@ -18,7 +18,7 @@ export class SimulatedRelayFile implements RelayFile {
     private readonly server: SimulatedServer,
   ) {}
 
-  flush(_size: unknown, done: FlushCallback): void {
+  flush(_extent: unknown, done: FlushCallback): void {
     const { gateway, server } = this;
     const { volume, branch, count, life, disk, file, world } = server;
     const { life: gatewayLife } = gateway;

@@ -313,7 +313,7 @@ class SimulatedRelayLink implements RelayLink {
       // A simulated replica reports both offsets together, so any other wait is rare, and times out.
       server.feed.wait(this.publishedOffset, command === 'WAIT' ? replicas : Infinity, RELAY_WAIT_MS, () => {
         const fsynced = {
-          locally: server.file.syncsBeforeSending && !server.file.awaitsRelay,
+          locally: server.file.reportsFsync,
           replicas: server.feed.fsyncedBy(this.publishedOffset),
         };
         reply(viewOf(server, fsynced));

@@ -34,6 +34,8 @@ export class ServerFile {
   isSkipped = false;
   /** Whether the server has left the fsync of a write to its relay, and has not run one since. */
   awaitsRelay = false;
+  /** Whether a rewrite has opened a new file since the last write. Redis then reports all writes as fsynced. */
+  private isNewFileEmpty = false;
   /** Set if the server saves a snapshot on SIGTERM. It is called with the finished snapshot. */
   onSnapshot?: (snapshot: Snapshot) => void;
 
@@ -46,6 +48,11 @@ export class ServerFile {
   /** Whether all of the server's data is on disk by the time that a message leaves the server. */
   get syncsBeforeSending(): boolean {
     return this.fsync === 'always' && this.follows && !this.failing;
+  }
+
+  /** Whether `WAITAOF` reports a local fsync. That is false evidence at the start of a rewrite. */
+  get reportsFsync(): boolean {
+    return this.syncsBeforeSending && (!this.awaitsRelay || this.isNewFileEmpty);
   }
 
   /** Whether a thread of the server is waiting for an fsync. */
@@ -120,6 +127,7 @@ export class ServerFile {
   /** Records a write. Returns how long a slow background fsync blocks the server, in milliseconds. */
   changed(): number {
     this.unsynced = true;
+    this.isNewFileEmpty = false;
     if (!this.server.disk.isWritable && this.follows) this.fails();
     const left = this.syncEndsAt - this.server.now;
     return this.fsync === 'everysec' && this.server.now - this.syncStartedAt > WAITS_FOR_FSYNC_MS ? left : 0;
@@ -191,7 +199,15 @@ export class ServerFile {
     });
   }
 
-  /** Handles `BGREWRITEAOF`, which drops the marks from the file. Simplified: it takes no time. */
+  /** Handles `BGREWRITEAOF`. The server opens a new file at once, and leaves the fsync of the old one to a thread. */
+  startRewrite(): void {
+    const { server } = this;
+    if (!this.follows || this.failing || server.loading) return;
+    this.isNewFileEmpty = true;
+    server.later(server.disk.fsync() + server.world.rewriteMs(), server.life, () => this.compact());
+  }
+
+  /** Ends a rewrite, which drops the marks from the file. */
   compact(): void {
     const { volume, dataset, loading } = this.server;
     if (!this.follows || this.failing || loading || !volume.aof) return;

@@ -111,7 +111,7 @@ export const FAULT_EFFECTS: FaultEffects = {
     if (close) schedule.after(lasts, close);
   },
   switchover: requestSwitchover,
-  'rewrite-file': command((server) => server.file.compact()),
+  'rewrite-file': command((server) => server.file.startRewrite()),
   'disconnect-replicas': command((server) => server.feed.disconnectAll()),
   'disconnect-clients': command((server) => server.dropClients()),
   unpause: command((server) => server.unpause()),

@@ -60,10 +60,10 @@ export const CLOSE_REASONS = [
 export type CloseReason = (typeof CLOSE_REASONS)[number];
 
 /**
- * The event that the durable profile's proxy (the relay) logs when it closes client connections. It is logged at most
- * once a second for each reason, but the metrics count every closed connection.
+ * An event of the durable profile's proxy (the relay). `connections-closed` is logged at most once a second for each
+ * reason, but the metrics count every closed connection.
  */
 export interface RelayEvent extends LogEvent {
-  readonly event: 'connections-closed';
-  readonly reason: CloseReason;
+  readonly event: 'connections-closed' | 'fsync-failed';
+  readonly reason?: CloseReason;
 }

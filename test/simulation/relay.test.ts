@@ -7,6 +7,7 @@ import { SimulatedRelayFile } from '../../simulator/model/relay-file.js';
 import { SimulatedKeyWatch, SimulatedWitness } from '../../simulator/model/relay-reads.js';
 import type { SimulatedServer } from '../../simulator/model/server.js';
 import { handleWrite } from '../../simulator/model/server-commands.js';
+import { ServerFile } from '../../simulator/model/server-file.js';
 import { drawSetting } from '../../simulator/model/setting.js';
 import { SimulatedVolume } from '../../simulator/model/volume.js';
 import { World } from '../../simulator/model/world.js';
@@ -169,6 +170,18 @@ describe("a power cut of the master's node", () => {
     const { lost, replicasAhead } = cutPower();
     expect(lost).toBe(0);
     expect(replicasAhead).toBeGreaterThan(0);
+  });
+
+  it('loses no write that is followed by the start of a rewrite', () => {
+    const { changed } = ServerFile.prototype;
+    // No rewrite ends before the cut, because its base file would have the writes.
+    vi.spyOn(ServerFile.prototype, 'compact').mockReturnValue();
+    vi.spyOn(ServerFile.prototype, 'changed').mockImplementation(function (this: ServerFile) {
+      const blockedMs = changed.call(this);
+      this.startRewrite();
+      return blockedMs;
+    });
+    expect(cutPower().lost).toBe(0);
   });
 
   it('loses writes if the relay does not wait for its fsync', () => {

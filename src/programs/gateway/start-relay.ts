@@ -76,7 +76,12 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     }
   };
   const fsyncEvents = new EventEmitter();
-  const file = new MasterFile(settings.aofDir, () => fsyncEvents.emit('change'));
+  const file = new MasterFile(
+    settings.aofDir,
+    () => fsyncEvents.emit('change'),
+    ({ message }) =>
+      log({ event: 'fsync-failed', message: `No write is confirmed until the master changes: ${message}.` }),
+  );
   const acks = new AckRequester((current) => localEndpoint(path, current), settings.engine === 'valkey');
   const relay = new Relay({
     now: () => performance.now(),

@@ -1,12 +1,15 @@
 // The relay's fsync of the file of a real master with `appendfsync no`.
 
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { MasterFile } from '../../../src/programs/gateway/evidence/master-file.js';
 import { RELAYED_PROGRAMS } from '../mover/support/plain-server.js';
-import { relayedMaster, until } from './relayed-servers.js';
+import { PEER_A, relayedMaster, relayTo, replicaOf, server, until, untilWaitsFail } from './relayed-servers.js';
 
 describe.each(RELAYED_PROGRAMS)('$name', (program) => {
   it('confirms writes that the server does not fsync, also during a rewrite', async () => {
@@ -36,6 +39,31 @@ describe.each(RELAYED_PROGRAMS)('$name', (program) => {
     isWriting = false;
     expect(await Promise.all(failures)).toEqual(writers.map(() => 0));
   });
+
+  it.runIf(!program.name.startsWith('redis 7.0'))(
+    "holds the writes of a master that is still writing its first file, although its volume's old files are larger",
+    async () => {
+      const master = await server(program);
+      await master.ask('SET', 'old', 'x'.repeat(10_000));
+      await master.end();
+      // The agent starts a server like this if it resumes from a snapshot.
+      await master.start(['--appendonly', 'no']);
+      const replica = await replicaOf(master, PEER_A);
+      await master.ask('CONFIG', 'SET', 'rdb-key-save-delay', '60000000', 'appendonly', 'yes');
+      const { client } = await relayTo(master);
+      const write = client().send(['INCR', 'count']);
+      const delivered = vi.fn();
+      void write.then(delivered);
+      // A new client's write can need two confirmations.
+      for (let round = 0; round < 3; round++) await untilWaitsFail(master, () => delivered.mock.calls.length > 0);
+      expect.soft(delivered).not.toHaveBeenCalled();
+
+      await master.ask('CONFIG', 'SET', 'rdb-key-save-delay', '0', 'appendonly', 'no');
+      await master.ask('CONFIG', 'SET', 'appendonly', 'yes');
+      expect(await write).toMatchObject({ reply: 1 });
+      expect(await replica.ask('GET', 'count')).toBe('1');
+    },
+  );
 
   // Redis 7.0 lacks WAITAOF, and runs only in rehearsals.
   it.runIf(!program.name.startsWith('redis 7.0'))(
@@ -68,10 +96,11 @@ describe('a file', () => {
     const manifest = 'file base seq 1 type b\nfile old seq 1 type h\nfile incr seq 2 type i\n';
     for (const [name, text] of Object.entries({ 'appendonly.aof.manifest': manifest, ...files }))
       writeFileSync(join(folder, name), text);
-    const file = new MasterFile(folder, () => {});
-    const flush = (bytes: number, includesBase = true) =>
-      new Promise((resolve) => file.flush({ bytes, includesBase }, resolve));
-    return { file, flush, incr: join(folder, 'incr') };
+    const failed = vi.fn();
+    const file = new MasterFile(folder, () => {}, failed);
+    const flush = (bytes: number, includesBase = true, mayBeUnlisted = false) =>
+      new Promise((resolve) => file.flush({ bytes, includesBase, mayBeUnlisted }, resolve));
+    return { file, flush, failed, folder, incr: join(folder, 'incr') };
   }
 
   it('is on disk only up to the size of the files that a restart would load', async () => {
@@ -84,19 +113,46 @@ describe('a file', () => {
     ]);
   });
 
+  it('includes the file that a rewrite has opened since the last fsync', async () => {
+    const { flush, folder } = fileWith({ base: '123', incr: '45', next: '67' });
+    expect([await flush(5), await flush(7)]).toEqual([true, false]);
+    writeFileSync(join(folder, 'appendonly.aof.manifest'), 'file next seq 3 type i\n', { flag: 'a' });
+    expect(await flush(7)).toBe(true);
+  });
+
+  it('proves nothing during a rewrite until the server is known to append to it, in each tenure', async () => {
+    const { file, flush } = fileWith({ base: '123', incr: '45' });
+    expect([await flush(5, true, true), await flush(5), await flush(5, true, true)]).toEqual([false, true, true]);
+    file.reset();
+    expect(await flush(5, true, true)).toBe(false);
+  });
+
+  it('does not block the gateway while the file system is slow', async () => {
+    const { flush, folder } = fileWith({ base: '123', incr: '45' });
+    // Opening a named pipe waits for a writer.
+    const manifest = join(folder, 'appendonly.aof.manifest');
+    rmSync(manifest);
+    execFileSync('mkfifo', [manifest]);
+    const flushed = flush(2, false);
+    expect(await Promise.race([flushed, sleep(20, 'still running')])).toBe('still running');
+    await writeFile(manifest, 'file incr seq 2 type i\n');
+    expect(await flushed).toBe(true);
+  });
+
   it('is not on disk if a part is missing', async () => {
     const { file, flush } = fileWith({ base: '123' });
     expect([await flush(0), file.replacesServerFsync]).toEqual([false, false]);
   });
 
   it('is not on disk after a failed fsync, until the next tenure', async () => {
-    const { file, flush, incr } = fileWith({ base: '123' });
+    const { file, flush, failed, incr } = fileWith({ base: '123' });
     // This device refuses fdatasync.
     symlinkSync('/dev/null', incr);
     expect(await flush(3)).toBe(false);
     rmSync(incr);
     writeFileSync(incr, '45');
     expect(await flush(5)).toBe(false);
+    expect(failed).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ code: 'EINVAL' }));
     file.reset();
     expect(await flush(5)).toBe(true);
   });

@@ -14,6 +14,8 @@ interface SystemSettings {
   readonly clockOffsetSeconds?: number;
   /** The time that is added to each fsync, in whole milliseconds. @default 0 */
   readonly fsyncDelayMs?: number;
+  /** Whether only the fsyncs of incremental append-only files are delayed, as if they had more data. @default false */
+  readonly delaysOnlyIncrements?: boolean;
 }
 
 interface LinkOptions {
@@ -67,9 +69,13 @@ export class Machines {
   }
 
   /** Sets the wall clock and the fsync time of all processes of a pod. Omitted settings return to their defaults. */
-  configure(pod: string, { clockOffsetSeconds = 0, fsyncDelayMs = 0 }: SystemSettings): void {
+  configure(
+    pod: string,
+    { clockOffsetSeconds = 0, fsyncDelayMs = 0, delaysOnlyIncrements = false }: SystemSettings,
+  ): void {
+    const settings = Int32Array.of(clockOffsetSeconds, fsyncDelayMs, Number(delaysOnlyIncrements));
     // Truncating the file would crash the processes that have mapped it.
-    writeFileSync(this.settingsOf(pod), Int32Array.of(clockOffsetSeconds, fsyncDelayMs), { flag: 'r+' });
+    writeFileSync(this.settingsOf(pod), settings, { flag: 'r+' });
   }
 
   /** Routes the traffic through a slow link until the returned function is called. There can be one such link at a time. */

@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
@@ -15,6 +16,7 @@
 struct Settings {
   int32_t clock_offset_seconds;
   int32_t flush_delay_ms;
+  int32_t delays_only_increments;
 };
 
 static int clock_from_kernel(clockid_t clock, struct timespec *result) {
@@ -58,23 +60,30 @@ time_t time(time_t *result) {
   return now.tv_sec;
 }
 
-static void delay_flush(void) {
+static int is_increment(int file) {
+  char link[32], path[4096] = "";
+  snprintf(link, sizeof link, "/proc/self/fd/%d", file);
+  return readlink(link, path, sizeof path - 1) > 0 && strstr(path, ".incr.aof");
+}
+
+static void delay_flush(int file) {
+  if (settings->delays_only_increments && !is_increment(file)) return;
   if (settings->flush_delay_ms > 0) usleep(1000 * settings->flush_delay_ms);
 }
 
 int fsync(int file) {
-  delay_flush();
+  delay_flush(file);
   return syscall(SYS_fsync, file);
 }
 
 int fdatasync(int file) {
-  delay_flush();
+  delay_flush(file);
   return syscall(SYS_fdatasync, file);
 }
 
 // The agent flushes by writing to a file that it has opened with O_DSYNC.
 ssize_t pwrite64(int file, const void *buffer, size_t length, off64_t offset) {
-  if (fcntl(file, F_GETFL) & O_DSYNC) delay_flush();
+  if (fcntl(file, F_GETFL) & O_DSYNC) delay_flush(file);
   return syscall(SYS_pwrite64, file, buffer, length, offset);
 }
 

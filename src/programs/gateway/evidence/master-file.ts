@@ -1,57 +1,90 @@
-import { closeSync, fdatasync, fstatSync, openSync, readFileSync, statSync } from 'node:fs';
+import type { Stats } from 'node:fs';
+import { open, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { MANIFEST, parseManifest } from '../../../redis/aof-manifest.js';
-import type { FileSize, FlushCallback, RelayFile } from '../release/host.js';
+import type { FileExtent, FlushCallback, RelayFile } from '../release/host.js';
 
-/** After a slower fsync, the server fsyncs by itself. A hung disk then stops the server, which causes a failover. */
+/** After a slower fsync, the server fsyncs too. A hung disk then stops the server, which causes a failover. */
 const SLOW_FSYNC_MS = 250;
 const PAUSE_AFTER_SLOW_FSYNC_MS = 10_000;
 /** The pause if the files cannot be read or lack a write. That is normal if a rewrite has just ended. */
 const PAUSE_AFTER_MISMATCH_MS = 500;
+/** The errors of file systems that cannot fsync a folder, such as SMB. The server ignores them too. */
+const NO_FOLDER_FSYNC = ['EINVAL', 'EBADF'];
 
-const flushDescriptor = promisify(fdatasync);
+/** The files that a restarted server would load, according to a manifest that is on disk. */
+interface Listing {
+  readonly manifestVersion: string;
+  readonly baseBytes: number;
+  /** The paths of the incremental files, oldest first, each with its version before its last fsync. */
+  readonly increments: Map<string, string | undefined>;
+}
+
+/** The sizes of the listed files before their fsync. */
+interface FlushedBytes {
+  readonly base: number;
+  readonly increments: number;
+}
 
 /**
  * Fsyncs the append-only file of the pod's master, while the replicas fsync theirs. A server with `appendfsync always`
  * sends a write to its replicas only after its own fsync, and serves no read in that time.
+ *
+ * **Invariant: a write is on the master's disk only once this class has fsynced a listed file that has it.**
+ *
+ * | The server | A write is then in | Covered by |
+ * |---|---|---|
+ * | starts a rewrite | the previous incremental file, which Redis reports as fsynced too early | the fsync of every listed file |
+ * | ends a rewrite | the new base file, which the server has fsynced, but perhaps not yet its manifest | the fsync of the folder |
+ * | fails to rewrite | one of several incremental files | the fsync of every listed file |
+ * | cannot append | its buffer | the sizes |
+ * | writes its first file after a sync | a temporary file, or no file | `mayBeUnlisted` |
+ *
+ * Every call is asynchronous, because even `stat` can wait for a network disk.
  */
 export class MasterFile implements RelayFile {
-  private requests: { readonly size?: FileSize; readonly done: FlushCallback }[] = [];
+  private requests: { readonly extent?: FileExtent; readonly done: FlushCallback }[] = [];
   private isRunning = false;
-  /** The state of each incremental file before its last fsync. */
-  private flushed = new Map<string, string>();
+  private listing?: Listing;
+  /** Whether a flush has succeeded in this tenure, which shows that the server appends to the listed files. */
   private hasFlushed = false;
   /** The kernel reports a lost page only once, so no fsync after a failed one proves anything. */
   private hasFailed = false;
   private isStalled = false;
   private pausedUntil = -Infinity;
+  private tenure = 0;
 
-  /** @param changed called when `replacesServerFsync` may have changed, except at the end of a pause */
+  /**
+   * @param changed called when `replacesServerFsync` may have changed, except at the end of a pause
+   * @param failed called with the error of a tenure's first failed fsync
+   */
   constructor(
     private readonly folder: string,
     private readonly changed: () => void,
+    private readonly failed: (error: Error) => void,
   ) {}
 
-  /** Whether the server need not fsync. If it does not although this is false, replies wait until it does. */
+  /** Whether the server need not fsync. */
   get replacesServerFsync(): boolean {
     return this.hasFlushed && !this.hasFailed && !this.isStalled && performance.now() >= this.pausedUntil;
   }
 
-  /** Leaves the fsyncs to the server for at least `ms` milliseconds. */
+  /** Makes the server fsync too, for at least `ms` milliseconds. */
   pause(ms: number): void {
     const hasReplaced = this.replacesServerFsync;
     this.pausedUntil = Math.max(this.pausedUntil, performance.now() + ms);
     if (hasReplaced) this.changed();
   }
 
-  flush(size: FileSize | undefined, done: FlushCallback): void {
-    this.requests.push({ size, done });
+  flush(extent: FileExtent | undefined, done: FlushCallback): void {
+    this.requests.push({ extent, done });
     if (!this.isRunning) void this.run();
   }
 
   reset(): void {
-    this.flushed = new Map();
+    this.tenure++;
+    for (const { done } of this.requests.splice(0)) queueMicrotask(() => done(false, 0));
+    this.listing = undefined;
     this.hasFlushed = false;
     this.hasFailed = false;
     this.changed();
@@ -60,53 +93,65 @@ export class MasterFile implements RelayFile {
   private async run(): Promise<void> {
     this.isRunning = true;
     while (this.requests.length > 0) {
+      const { tenure } = this;
       const requests = this.requests.splice(0);
       const startedAt = performance.now();
       const slow = setTimeout(this.stall, SLOW_FSYNC_MS).unref();
       const flushed = await this.flushFiles().catch(() => undefined);
-      const isOnDisk = (size?: FileSize) =>
-        !this.hasFailed &&
-        !!size &&
-        !!flushed &&
-        flushed.increments + (size.includesBase ? flushed.base : 0) >= size.bytes;
       const ms = performance.now() - startedAt;
       clearTimeout(slow);
+      if (!flushed) this.listing = undefined;
       if (this.isStalled) this.pause(PAUSE_AFTER_SLOW_FSYNC_MS);
       this.isStalled = false;
-      if (!requests.every(({ size }) => isOnDisk(size))) this.pause(PAUSE_AFTER_MISMATCH_MS);
-      else if (!this.hasFlushed) {
+      const results = requests.map(({ extent }) => tenure === this.tenure && this.covers(flushed, extent));
+      if (results.includes(false)) this.pause(PAUSE_AFTER_MISMATCH_MS);
+      if (results.includes(true) && !this.hasFlushed) {
         this.hasFlushed = true;
         this.changed();
       }
-      for (const { size, done } of requests) done(isOnDisk(size), ms);
+      for (const [index, { done }] of requests.entries()) done(results[index] === true, ms);
     }
     this.isRunning = false;
   }
 
-  /**
-   * Returns the sizes of the files that a restarted server would load, before their fsync. The server itself fsyncs the
-   * manifest and the base file. Older files are flushed first, so that a power cut leaves no gap.
-   */
-  private async flushFiles(): Promise<{ base: number; increments: number } | undefined> {
-    const { folder, flushed } = this;
-    const files = parseManifest(readFileSync(join(folder, MANIFEST), 'utf8'));
-    if (!files) return undefined;
-    const base = files.base ? statSync(join(folder, files.base)).size : 0;
-    let increments = 0;
-    for (const name of flushed.keys()) if (!files.increments.includes(name)) flushed.delete(name);
-    for (const name of files.increments) {
-      const descriptor = openSync(join(folder, name), 'r');
+  private covers(flushed: FlushedBytes | undefined, extent: FileExtent | undefined): boolean {
+    if (this.hasFailed || !flushed || !extent) return false;
+    if (extent === 'appended') return true;
+    if (extent.mayBeUnlisted && !this.hasFlushed) return false;
+    return flushed.increments + (extent.includesBase ? flushed.base : 0) >= extent.bytes;
+  }
+
+  /** Older files are flushed first, so that a power cut leaves no gap. */
+  private async flushFiles(): Promise<FlushedBytes> {
+    const manifestVersion = versionOf(await stat(join(this.folder, MANIFEST)));
+    if (this.listing?.manifestVersion !== manifestVersion) this.listing = await this.list(manifestVersion);
+    const { baseBytes, increments } = this.listing;
+    let bytes = 0;
+    for (const [path, flushedVersion] of increments) {
+      const file = await open(path, 'r');
       try {
-        const { ino, size } = fstatSync(descriptor);
-        const state = `${ino} ${size}`;
-        if (flushed.get(name) !== state) await flushDescriptor(descriptor).catch(this.fail);
-        flushed.set(name, state);
-        increments += size;
+        const stats = await file.stat();
+        if (versionOf(stats) !== flushedVersion) await file.datasync().catch(this.fail);
+        increments.set(path, versionOf(stats));
+        bytes += stats.size;
       } finally {
-        closeSync(descriptor);
+        file.close().catch(() => {});
       }
     }
-    return { base, increments };
+    return { base: baseBytes, increments: bytes };
+  }
+
+  private async list(manifestVersion: string): Promise<Listing> {
+    const { folder } = this;
+    const files = parseManifest(await readFile(join(folder, MANIFEST), 'utf8'));
+    if (!files) throw new Error(`${MANIFEST} is malformed`);
+    await using directory = await open(folder, 'r');
+    await directory.sync().catch((error) => NO_FOLDER_FSYNC.includes(error.code) || this.fail(error));
+    return {
+      manifestVersion,
+      baseBytes: files.base ? (await stat(join(folder, files.base))).size : 0,
+      increments: new Map(files.increments.map((name) => [join(folder, name), undefined])),
+    };
   }
 
   private readonly stall = (): void => {
@@ -114,8 +159,13 @@ export class MasterFile implements RelayFile {
     this.changed();
   };
 
-  private readonly fail = (): void => {
+  private readonly fail = (error: Error): void => {
+    if (!this.hasFailed) this.failed(error);
     this.hasFailed = true;
     this.changed();
   };
+}
+
+function versionOf({ ino, size, mtimeMs }: Stats): string {
+  return `${ino} ${size} ${mtimeMs}`;
 }

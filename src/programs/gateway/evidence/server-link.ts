@@ -180,14 +180,15 @@ function viewOf(outcome: Outcome, { aliases }: RelayAccess): ReplicationView | F
   const info = String(outcome.reply);
   const [, role, links = '', replicationId, previousId = '', offset, secondOffset] = STREAM_FIELDS.exec(info) ?? [];
   if (!replicationId) return { kind: 'error', message: 'INFO has no replication section' };
+  const fileVersion = fileVersionOf(info);
   return {
     role: role === 'slave' ? 'replica' : 'master',
     replicationId,
     offset: Number(offset),
     // `second_repl_offset` is the first byte that does not belong to the previous stream.
     previous: { replicationId: previousId, offset: Number(secondOffset) - 1 },
-    fileVersion: fileVersionOf(info),
-    fileSize: fileSizeOf(info),
+    fileVersion,
+    fileSize: fileSizeOf(info, fileVersion === undefined),
     linkUp: links.includes('master_link_status:up'),
     replicas: replicasOf(links, aliases),
   };
@@ -203,9 +204,11 @@ function replicasOf(links: string, aliases: RelayAccess['aliases']): Replication
   return replicas;
 }
 
-function fileSizeOf(info: string): FileSize | undefined {
+/** @param mayBeUnlisted INFO does not distinguish the rewrite that creates the first file from any other */
+function fileSizeOf(info: string, mayBeUnlisted: boolean): FileSize | undefined {
   const [, written, base, buffered] = SIZE_FIELDS.exec(info) ?? [];
-  return written === undefined ? undefined : { bytes: Number(written) + Number(buffered), includesBase: base !== '0' };
+  if (written === undefined) return undefined;
+  return { bytes: Number(written) + Number(buffered), includesBase: base !== '0', mayBeUnlisted };
 }
 
 /**

@@ -12,7 +12,12 @@ export interface FileSize {
   readonly bytes: number;
   /** A server does not count the base file that it has created at its first start. */
   readonly includesBase: boolean;
+  /** Whether the server may be writing its first file after a sync, whose name is not yet in the manifest. */
+  readonly mayBeUnlisted: boolean;
 }
+
+/** The bytes that an fsync must cover. `appended` means that the server has reported them to be in its listed files. */
+export type FileExtent = FileSize | 'appended';
 
 /** A server's `INFO`. */
 export interface ReplicationView {
@@ -62,8 +67,8 @@ export type FlushCallback = (isOnDisk: boolean, ms: number) => void;
 
 /** The append-only file of the pod's server. */
 export interface RelayFile {
-  /** Fsyncs the file. That fails if the file was not yet of this size, or if any fsync since `reset()` has failed. */
-  flush(size: FileSize | undefined, done: FlushCallback): void;
+  /** Fsyncs the file. That fails if the file did not yet reach this extent, or if any fsync since `reset()` has failed. */
+  flush(extent: FileExtent | undefined, done: FlushCallback): void;
   /** Called at the end of a tenure. */
   reset(): void;
 }

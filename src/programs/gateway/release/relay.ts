@@ -3,7 +3,7 @@ import { describe, type Failure } from '../../../redis/outcome.js';
 import { CleanReads, type ReadCallback } from './clean-reads.js';
 import { GroupCommit } from './group-commit.js';
 import type {
-  FileSize,
+  FileExtent,
   NewClient,
   RelayHost,
   RelayLink,
@@ -45,7 +45,7 @@ interface Marker {
   offset: number;
   /** The version of the master's file at that offset. */
   fileVersion?: string;
-  fileSize?: FileSize;
+  extent?: FileExtent;
   /** The relay's fsync of that file. */
   flush?: 'running' | 'done' | 'failed';
   afterFlush?: () => void;
@@ -256,7 +256,7 @@ export class Relay {
         marker.offset = view.offset;
         marker.fileVersion = view.fileVersion;
         marker.batch.offset ??= view.offset;
-        marker.fileSize = view.fileSize;
+        marker.extent = view.fileSize;
         if (hasWritten(this.confirmedVersion, view.fileVersion)) this.flush(marker, this.host.now() - sentAt);
       } else if (this.tenure === tenure) this.endTenure('role-changed', TENURE_ENDED);
     }, true);
@@ -272,7 +272,7 @@ export class Relay {
   private flush(marker: Marker, waitedMs: number): void {
     marker.flush = 'running';
     if (marker.batch.replies.length > 0) this.groups.close();
-    this.host.file.flush(marker.fileSize, (isOnDisk, ms) => {
+    this.host.file.flush(marker.extent, (isOnDisk, ms) => {
       marker.flush = isOnDisk ? 'done' : 'failed';
       this.groups.observeMarker(Math.max(waitedMs, ms));
       if (this.confirmation !== marker) return;
@@ -282,8 +282,15 @@ export class Relay {
     });
   }
 
-  /** Calls `next` once the marker's fsync has ended. After a failure, as at the end of a rewrite, a new marker replaces it. */
-  private afterFlush(marker: Marker, next: () => void): void {
+  /**
+   * Calls `next` once the marker's fsync has ended. It fails if the files' sizes prove nothing, as at the end of a rewrite.
+   * It is then repeated if the server reports that its files have the writes. Otherwise, a new marker replaces this one.
+   */
+  private afterFlush(marker: Marker, { fsynced }: WaitResult, next: () => void): void {
+    if (marker.flush === 'failed' && marker.extent !== 'appended' && fsynced?.locally) {
+      marker.extent = 'appended';
+      marker.flush = undefined;
+    }
     if (marker.flush === undefined) this.flush(marker, 0);
     if (marker.flush === 'running') marker.afterFlush = next;
     else this.confirmLater();
@@ -295,7 +302,7 @@ export class Relay {
     const wait = (command: WaitCommand, replicas: number) => {
       const done = (result: WaitResult) => {
         const next = nextWait(result, access, marker.offset, needsFsync(), marker.flush === 'done');
-        if (next === 'flush') return this.afterFlush(marker, () => done(result));
+        if (next === 'flush') return this.afterFlush(marker, result, () => done(result));
         if (!next) {
           this.writesInARow = needsFsync() ? this.writesInARow + 1 : 0;
           this.confirmedVersion = marker.fileVersion;

@@ -44,7 +44,8 @@ export function nextWait(
   const needed = required + servers.length - own;
   if (fsynced.replicas < needed) return ['WAITAOF', needed];
   // An election trusts a restarted master to have every acknowledged write, even if a majority has it without that master.
-  return fsynced.locally || isFlushed ? undefined : 'flush';
+  // The master's own report does not count, because Redis reports an fsync as soon as a rewrite has opened an empty file.
+  return isFlushed ? undefined : 'flush';
 }
 
 /**

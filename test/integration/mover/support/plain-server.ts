@@ -72,14 +72,15 @@ export class PlainServer {
     return join(this.folder, 'redis.sock');
   }
 
-  async start(): Promise<void> {
+  /** @param overrides options for this start only */
+  async start(overrides: readonly string[] = []): Promise<void> {
     const { password, config = [], startTimeoutMs = 20_000 } = this.choices;
     const secret = password === undefined ? [] : ['--requirepass', password, '--masterauth', password];
     const common = ['--port', `${this.port}`, '--dir', this.folder, '--save', '', '--bind', '127.0.0.1'];
     common.push('--unixsocket', this.socket);
     // By default, a master waits five seconds for more replicas before a full sync.
     common.push('--repl-diskless-sync-delay', '0');
-    this.process = own(spawn(this.program.path, [...common, ...secret, ...config], { stdio: 'ignore' }));
+    this.process = own(spawn(this.program.path, [...common, ...secret, ...config, ...overrides], { stdio: 'ignore' }));
     const until = performance.now() + startTimeoutMs;
     while ((await ask(this.endpoint, ['PING'])).kind !== 'reply') {
       if (performance.now() > until) throw new Error(`${this.program.name} does not answer`);

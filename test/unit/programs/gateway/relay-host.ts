@@ -55,10 +55,10 @@ export class ScriptedHost implements RelayHost {
     confirmed: (seconds) => this.confirmationSeconds.push(seconds),
     closed: (reason, count, cause) => count > 0 && this.closures.push(`${count} ${reason}: ${cause}`),
   };
-  /** The relay's running fsyncs. Undefined while they fail at once, as if the file could not be read. */
+  /** The relay's running fsyncs. Undefined while they succeed at once. */
   flushes?: FlushCallback[];
   readonly file: RelayHost['file'] = {
-    flush: (_, done) => (this.flushes ? this.flushes.push(done) : done(false, 0)),
+    flush: (_, done) => (this.flushes ? this.flushes.push(done) : done(true, 0)),
     reset: () => {},
   };
   ackRequests = 0;

@@ -59,11 +59,15 @@ it.each<[string, WaitResult['replicas'], WaitResult['fsynced'], string | undefin
   ['only a foreign server has it', [replica('foreign', 101)], fsynced(1), 'WAIT 2'],
   ["only an archiver at a peer's address has it", [replica('one', 101, 0)], fsynced(1), 'WAIT 2'],
   ['no peer has it on disk', [AHEAD], fsynced(0), 'WAITAOF 1'],
-  ['the master lacks it on disk', [AHEAD], fsynced(1, false), 'flush'],
   ['the fsync may be that of a foreign server', [AHEAD, replica('foreign', 101)], fsynced(1), 'WAITAOF 2'],
 ])('the next wait for a write if %s', (_, replicas, fsynced, expected) => {
-  const next = nextWait({ ...master(), replicas, fsynced }, new ScriptedHost().access(), 100, true, false);
+  const next = nextWait({ ...master(), replicas, fsynced }, new ScriptedHost().access(), 100, true, true);
   expect(Array.isArray(next) ? next.join(' ') : next).toBe(expected);
+});
+
+it.each([true, false])("a write waits for the relay's fsync if the master reports its own as %s", (locally) => {
+  const result = { ...master(), replicas: [AHEAD], fsynced: fsynced(1, locally) };
+  expect(nextWait(result, new ScriptedHost().access(), 100, true, false)).toBe('flush');
 });
 
 it('five servers need a second peer', () => {
@@ -255,12 +259,23 @@ describe("the relay's fsync of the master's file", () => {
     expect(host.reply(unsynced).takeEvents()).toBe('a released');
   });
 
-  it("is repeated with a new marker if it fails, unless the server's own fsync replaces it", () => {
+  it('is repeated with a new marker if it fails', () => {
     const host = flushing().reply(unsynced);
     host.flushes?.[0]?.(false, 5);
     expect(host.advance(10).outstanding()).toEqual([CONFIRMATION]);
     expect(host.reply(unsynced, { count: 2 }).flushes).toHaveLength(2);
-    expect(host.reply({ ...unsynced, fsynced: fsynced(1) }).takeEvents()).toBe('a released');
+    host.reply(unsynced).flushes?.[1]?.(true, 5);
+    expect(host.takeEvents()).toBe('a released');
+  });
+
+  it('is repeated once for the same marker if the server reports that its files have the write', () => {
+    for (const isOnDisk of [true, false]) {
+      const host = flushing().reply({ ...unsynced, fsynced: fsynced(1) });
+      host.flushes?.[0]?.(false, 5);
+      expect(host.takeEvents()).toBe('');
+      host.flushes?.[1]?.(isOnDisk, 5);
+      expect([host.takeEvents(), host.flushes?.length]).toEqual([isOnDisk ? 'a released' : '', 2]);
+    }
   });
 
   it('releases nothing after the end of its tenure', () => {
