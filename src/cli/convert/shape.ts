@@ -146,14 +146,13 @@ function password(draft: TopologyDraft, defaultKey: string): void {
     draft.setDefault('auth.secret.key', defaultKey);
   } else {
     draft.drop('auth.secret.key', 'not needed: store the password under the key `password` of the new Secret');
+    // The applications keep their password, so it is copied instead of generated.
+    draft.setDefault('auth.secret', {});
   }
   if (draft.get('$sentinelAuth') === 'none') {
     draft.moveBelow('auth.sentinels', undefined, 'the Sentinels require no password');
     draft.move('$sentinelAuth', 'auth.sentinels');
   }
-  // `auth.sentinels` cannot be set without a source for the password.
-  const setsSentinels = draft.paths.some((path) => path.startsWith('auth.sentinels'));
-  if (setsSentinels && draft.get('auth.secret.name') === undefined) draft.setDefault('auth.secret', {});
 }
 
 const OFFICIAL = /^(docker\.io\/)?((library\/)?redis|valkey\/valkey)$/;

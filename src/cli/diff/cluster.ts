@@ -1,6 +1,6 @@
 // Reads the cluster for `diff --cluster`. Nothing here changes an object.
 
-import { objectNames, topologyOf } from '../../contract/names.js';
+import { topologyOf } from '../../contract/names.js';
 import { inParallel } from '../shared/collections.js';
 import { Kubectl, type KubectlProps, withoutKlog } from '../shared/kubectl.js';
 import { findObject, type KubeObject, templateOf, type Workload } from '../shared/kubernetes.js';
@@ -9,6 +9,7 @@ import { refusalFindings } from '../status/refused-pods.js';
 import type { TopologyPair } from './compare.js';
 import type { DiffFinding } from './finding.js';
 import { volumesOf } from './objects.js';
+import { generatedSecrets } from './secrets.js';
 
 /** The kinds of object that the rules read. Pods are read only for their readiness. */
 const KINDS = ['statefulsets', 'deployments', 'services', 'configmaps', 'networkpolicies', 'pods'];
@@ -26,19 +27,16 @@ export async function readCluster(
   // Leftover objects do not count as a topology if the servers' StatefulSet is gone.
   const before = (topologiesIn(items).get(name) ?? []).map(withoutNamespace);
   const own = objects.filter(({ metadata }) => topologyOf(metadata.labels) === name);
-  const fetched = await fetchExisting(
-    name,
-    before.length > 0 ? own : [...own, ...own.flatMap(volumesOf)],
-    place,
-    signal,
-  );
+  const fetched = await fetchExisting(before.length > 0 ? own : [...own, ...own.flatMap(volumesOf)], place, signal);
   return { before, ...fetched, ...(await tryPods(own, before.length > 0, kubectl, signal)) };
 }
 
 /** Fetches the objects that have the names of a topology's objects, and the Secrets that the topology generates. */
-async function fetchExisting(name: string, own: readonly KubeObject[], place: KubectlProps, signal: AbortSignal) {
-  const secret: KubeObject = { apiVersion: 'v1', kind: 'Secret', metadata: { name: objectNames(name).secret } };
-  const wanted = findObject(own, { kind: 'Role', name: secret.metadata.name }) ? [...own, secret] : own;
+async function fetchExisting(own: readonly KubeObject[], place: KubectlProps, signal: AbortSignal) {
+  const secrets = generatedSecrets(own).map(
+    (name): KubeObject => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name } }),
+  );
+  const wanted = [...own, ...secrets];
   // Unlike --namespace, this allows objects in other namespaces, such as a dashboard.
   const items = wanted.map((one) => ({ ...one, metadata: { namespace: place.namespace, ...one.metadata } }));
   const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });

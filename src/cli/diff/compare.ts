@@ -9,6 +9,7 @@ import { CLIENTS } from './clients.js';
 import { AREAS, type DiffFinding, type DiffRule, type DiffSides, type Fact, ifBoth } from './finding.js';
 import { byName, clusterChanges, manifestChanges, type ObjectChanges, volumesOf } from './objects.js';
 import { PODS, podTemplateOf } from './pods.js';
+import { foreignSecrets } from './secrets.js';
 import { TOPOLOGY } from './topology.js';
 import { TopologyManifest } from './topology-manifest.js';
 import { incompletePods, unusualRollouts } from './unfamiliar.js';
@@ -235,7 +236,8 @@ function effectsOf(pair: TopologyPair): Comparison {
   const live = () => (before.length === 0 ? NO_OBJECTS : clusterChanges([...before, ...sides.existing], own, !unread));
   const objects = existing ? live() : manifestChanges(before, after);
   if (before.length === 0 || after.length === 0) {
-    const findings = after.length === 0 ? [removed(sides.before)] : [...collisions(sides), ...refusedPods];
+    const secrets = [...foreignSecrets(sides)].map(({ outcome: _, ...finding }) => finding);
+    const findings = after.length === 0 ? [removed(sides.before)] : [...collisions(sides), ...secrets, ...refusedPods];
     return { topology, change: after.length === 0 ? 'gone' : 'new', findings, objects };
   }
   const old = byName(before);
@@ -244,6 +246,7 @@ function effectsOf(pair: TopologyPair): Comparison {
   const rules = incomplete.length > 0 ? VOLUMES : RULES;
   const facts = [
     ...collisions(sides),
+    ...foreignSecrets(sides),
     ...refusedPods,
     ...libraryChange(sides),
     ...incomplete,

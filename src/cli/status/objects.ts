@@ -297,7 +297,7 @@ function referenceProblem(topology: string, reference: Reference, seen: Observed
   if (absent.includes(OWNER_KEY)) {
     return {
       message: `Secret ${name} is not marked as generated for this topology, so the pods do not start with it.`,
-      fix: `If another application owns it, give the topology another name. If it is meant for this topology, run:\nkubectl patch secret ${name} -p '{"stringData":{"${OWNER_KEY}":"${topology}"}}'`,
+      fix: `If another application owns it, give the topology another name. If it is meant for this topology, name it in the topology, as in auth: Auth.fromSecret('${name}'), or run:\nkubectl patch secret ${name} -p '{"stringData":{"${OWNER_KEY}":"${topology}"}}'`,
       isTransient: true,
     };
   }

@@ -1,11 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import VERSION from 'package:version';
+import { objectNames } from '../../contract/names.js';
 import type { synthCommand } from '../commands/local.js';
 import type { Format } from '../commands/output-formats.js';
 import { CHARTS, DIST, warnAboutTypeScript } from '../shared/charts.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
-import { readManifestTexts } from '../shared/manifest-input.js';
+import { findObject } from '../shared/kubernetes.js';
+import { objectsTogether, readManifestTexts } from '../shared/manifest-input.js';
 import { type ManifestFile, manifests, printWarnings } from '../shared/manifests.js';
 import { colored, printResult } from '../shared/terminal.js';
 import { encode, printObjects } from '../shared/yaml.js';
@@ -33,10 +35,13 @@ export async function run(files: readonly string[], options: OptionsOf<typeof sy
   warnAboutTypeScript(files);
   const built = manifests(files);
   const objects = built.flatMap((manifest) => manifest.objects);
+  if (!toStdout) for (const manifest of built) await rejectReplacedPassword(manifest, outputOf(options));
   if (toStdout) printObjects(json, objects);
   else await writeManifests(built, { ...options, prune: files.every((file) => resolve(file) === resolve(CHARTS)) });
   printWarnings(built);
 }
+
+const outputOf = ({ output }: OptionsOf<typeof synthCommand>): string => output ?? (process.env.CDK8S_OUTDIR || DIST);
 
 interface WriteRequest extends OptionsOf<typeof synthCommand> {
   /** Whether to remove the output of all other topologies. */
@@ -45,7 +50,8 @@ interface WriteRequest extends OptionsOf<typeof synthCommand> {
 
 /** Writes the manifests, reports which folders changed, and warns about dangerous changes. */
 export async function writeManifests(built: readonly ManifestFile[], request: WriteRequest): Promise<void> {
-  const { prune, output = process.env.CDK8S_OUTDIR || DIST, format = 'plain', split = false, json } = request;
+  const { prune, format = 'plain', split = false, json } = request;
+  const output = outputOf(request);
   // `cdk8s synth --stdout` prints several files concurrently and without separators, which gives invalid YAML.
   if (isCdk8sStream(output))
     return writeFileSync(join(output, 'all.k8s.yaml'), encode(built.flatMap(({ objects }) => objects)));
@@ -72,6 +78,24 @@ export async function writeManifests(built: readonly ManifestFile[], request: Wr
     if (found.length === 0) continue;
     const note = `These warnings compare with the previous ${folder.path}. Ignore them if the topology is not deployed yet.`;
     process.stderr.write(`${[...found, note].join('\n')}\n`);
+  }
+}
+
+/** Refuses to replace manifests that read the password from the user's Secret with manifests that generate that Secret. */
+async function rejectReplacedPassword({ name, id, source, objects }: ManifestFile, output: string): Promise<void> {
+  const before = readManifestTexts(join(output, id));
+  const { secret } = objectNames(name);
+  // Parsing the old manifests is slow, and needless if they have the Job.
+  const hasNoJob = before.length > 0 && !before.some((text) => text.includes(`value: ${secret}\n`));
+  if (!hasNoJob || !findObject(objects, { kind: 'Role', name: secret })) return;
+  const [{ foreignSecrets }, { TopologyManifest }] = await Promise.all([
+    import('../diff/secrets.js'),
+    import('../diff/topology-manifest.js'),
+  ]);
+  const [old, now] = [new TopologyManifest(name, objectsTogether(before)), new TopologyManifest(name, objects)];
+  for (const { message, advice } of foreignSecrets({ before: old, after: now, existing: [] })) {
+    const otherwise = `If the topology is not deployed yet, delete ${join(output, id)}.`;
+    throw new Error(`${source}: ${message}. ${advice}. ${otherwise}`.replaceAll('`', ''));
   }
 }
 

@@ -42,14 +42,13 @@ import { topologyWarnings } from './warnings.js';
  * failover is possible while a majority of the Sentinels is down. Replication is asynchronous, and `profile` determines
  * which writes a failure can lose.
  *
- * Without `auth`, you must create the Secret `<name>-auth` yourself. The master has no fixed host or URL, so connect
+ * Without `auth`, a Job generates the password's Secret `<name>-auth`. The master has no fixed host or URL, so connect
  * applications with `bind()`, or set `access.master` and use `masterAddress`.
  *
  * @example
  * const cache = new RedisSentinel(chart, 'Cache', {
  *   name: 'cache',
  *   memory: Size.gibibytes(2),
- *   auth: Auth.generated(),
  * });
  * cache.bind(deployment);
  *

@@ -70,7 +70,7 @@ async function main(): Promise<void> {
   const { metadata, data = {} } = JSON.parse(found) as ExistingSecret;
   if (!Object.hasOwn(data, OWNER_KEY) && topologyOf(metadata.labels) !== topology) {
     throw new Error(
-      `${secret} was not generated for the topology '${topology}'. Give the topology another name. Only if that Secret is meant for this topology, add the key '${OWNER_KEY}' to it`,
+      `${secret} was not generated for the topology '${topology}'. If another application owns it, give the topology another name. If it has this topology's password, set auth: Auth.fromSecret('${name}'), or add the key '${OWNER_KEY}' to it`,
     );
   }
   const missing = Object.entries(wanted).filter(([key]) => !Object.hasOwn(data, key));

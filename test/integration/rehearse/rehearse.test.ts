@@ -29,7 +29,9 @@ test('reports a crash and a switchover, verifies each, and exits with 0', async 
 test('exits with 1 if the verification fails, prints the failure, and keeps the logs', async () => {
   const lines: string[] = [];
   const objects = objectsOf().map((object) =>
-    object.kind === 'Job' ? expecting(object, 'EXPECTED_QUORUM', '3') : object,
+    object.kind === 'Job' && object.metadata.name.includes('verify')
+      ? expecting(object, 'EXPECTED_QUORUM', '3')
+      : object,
   );
   expect(await rehearse(objects, { print: (line) => lines.push(line) })).toBe(1);
   const text = lines.join('\n');

@@ -32,7 +32,7 @@ it.each([
   ],
   ['an invalid environment variable', { environment: { QUORUM: 'two' } }, 'QUORUM must be a whole number'],
 ])('starts no server with %s, and logs the reason', async (_, environment, words) => {
-  const rehearsal = await rehearsed({}, environment);
+  const rehearsal = await rehearsed({ auth: Auth.fromSecret() }, environment);
   rehearsal.start();
   await untilLogged(rehearsal, words);
   expect(await rehearsal.view.role('cache-0')).toBe('down');

@@ -14,6 +14,7 @@ import { evaluate } from '../../../src/cli/status/evaluate.js';
 import { observeObjects } from '../../../src/cli/status/objects.js';
 import type { Observation, ObservedPod } from '../../../src/cli/status/observation.js';
 import { deploymentFindings } from '../../../src/cli/status/routing-findings.js';
+import { Auth } from '../../../src/constructs/auth/auth.js';
 import { SUMMARY_ANNOTATION } from '../../../src/constructs/topology/summary.js';
 import {
   INSTANCE,
@@ -30,6 +31,7 @@ const { objects: MANIFEST } = topologyManifest({
   file: '',
   props: {
     name: 'cache',
+    auth: Auth.fromSecret(),
     access: { master: true, read: true },
     backup: { schedule: '0 3 * * *', to: 's3:bucket/redis', continuous: true },
     metrics: { monitor: { kind: 'ServiceMonitor' }, rules: true, dashboard: true },

@@ -41,6 +41,16 @@ test('warns about outdated images, and writes the same manifest on any date', ()
   expect(run(['charts/old.yaml', '--stdout'], on('2026-12-02')).stderr).toBe(stderr);
 });
 
+test('keeps the old manifests if a topology would start to generate the Secret that it has read so far', () => {
+  const cwd = folderWith({ 'charts/shop.yaml': 'auth: { secret: {} }\n' });
+  run(['synth'], { cwd });
+  const before = contents(join(cwd, 'dist'));
+  writeFileSync(join(cwd, 'charts/shop.yaml'), 'memory: 1Gi\n');
+  const { status, stderr } = run(['synth'], { cwd });
+  expect([status, stderr]).toEqual([1, expect.stringContaining('auth: { secret: { name: shop-auth } }')]);
+  expect(contents(join(cwd, 'dist'))).toEqual(before);
+});
+
 test('reports which topologies changed', () => {
   const cwd = folderWith(VALID);
   run(['synth'], { cwd });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import type { BackupOptions } from '../../../src/constructs/topology/props/backup.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
-import { isForInternalSecret, type PlainObject, synth } from './synth.js';
+import { type PlainObject, synth } from './synth.js';
 
 function backedUp(backup: Partial<BackupOptions> = {}, props: RedisSentinelProps = {}) {
   const manifest = synth({ ...props, backup: { schedule: '0 3 * * *', to: 's3:bucket', continuous: true, ...backup } });
@@ -64,7 +64,7 @@ test('egress can be narrowed, and a volume needs none', () => {
 
 test('an existing Secret replaces the Job that generates the password of the backup user', () => {
   const { all, templates } = backedUp({ passwordSecret: 'mine' });
-  const generators = [...all('Job'), ...all('Role')].filter((object) => !isForInternalSecret(object));
+  const generators = [...all('Job'), ...all('Role')].filter(({ metadata }) => metadata.name.includes('backup'));
   expect([generators, secretsOf(templates().backup)]).toEqual([[], ['mine', 'cache-backup']]);
 });
 

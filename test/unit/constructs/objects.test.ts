@@ -32,6 +32,7 @@ describe('the names of objects', () => {
       'ConfigMap cache-config-<hash>',
       'ConfigMap cache-agent-<hash>',
       'ConfigMap cache-gateway-<hash>',
+      ...INTERNAL.map((identity) => identity.replace('-internal', '')),
       ...INTERNAL,
       'Service cache-0',
       'Service cache-1',
@@ -406,7 +407,7 @@ describe('escape hatches', () => {
         return { ...spec, containers: [...spec.containers, { name: 'further', image: 'x' }] };
       },
     });
-    expect(components).toEqual(['secret', 'server', 'sentinel', 'verification']);
+    expect(components).toEqual(['secret', 'secret', 'server', 'sentinel', 'verification']);
     for (const kind of ['StatefulSet', 'Job']) {
       const { containers } = one(kind, kind === 'Job' ? undefined : 'cache').spec.template.spec;
       expect(containers.at(-1).name).toBe('further');

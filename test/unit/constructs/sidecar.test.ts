@@ -5,7 +5,7 @@ import { parseAllDocuments } from 'yaml';
 import { sidecarText } from '../../../src/cli/client/run.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { Auth, Network, Profile, RedisSentinel, type SidecarOptions, Tls } from '../../../src/index.js';
-import { isForInternalSecret, type PlainObject } from './synth.js';
+import type { PlainObject } from './synth.js';
 
 const IMAGE = 'registry.example/shop:1';
 
@@ -23,7 +23,7 @@ function objects(chart: Chart, kind: string): PlainObject[] {
 }
 
 function podOf(chart: Chart, kind = 'Deployment') {
-  const { spec } = objects(chart, kind).find((object) => !isForInternalSecret(object));
+  const { spec } = objects(chart, kind).find(({ metadata }) => !metadata.name.includes('-auth-'));
   const { metadata, spec: pod } = spec.template;
   const [proxy] = pod.initContainers;
   const env = Object.fromEntries(pod.containers[0].env.map(({ name, value }: PlainObject) => [name, value]));

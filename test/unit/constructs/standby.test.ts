@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { BRIDGE_PORT } from '../../../src/contract/ports.js';
 import { ExternalRedis, Persistence, type RedisSentinelProps, Tls } from '../../../src/index.js';
 import { readSettings } from '../../../src/programs/bridge/settings.js';
-import { type PlainObject, synth } from './synth.js';
+import { isForInternalSecret, type PlainObject, synth } from './synth.js';
 
 const standbyOf = { server: 'west.example.com' };
 
@@ -43,7 +43,7 @@ test('standbyOf: none only adds a variable for the agents', () => {
 
 test('a site does not generate the internal Secret, because the other site needs the same password', () => {
   const { all, one } = synth({ standbyOf, allowPlainText: true });
-  expect(all('Job')).toEqual([]);
+  expect(all('Job').filter(isForInternalSecret)).toEqual([]);
   const mounted = one('Deployment', 'cache-bridge').spec.template.spec.volumes;
   expect(JSON.stringify(mounted).match(/cache-[a-z-]*auth/g)).toEqual(['cache-internal-auth', 'cache-internal-auth']);
 });

@@ -14,7 +14,7 @@ export interface Synthesized {
   all(kind: string): PlainObject[];
   /** The ConfigMap that contains redis.conf. */
   readonly config: PlainObject;
-  /** Returns the only object with this kind and name, or throws. Without a name, it ignores `isForInternalSecret`. */
+  /** Returns the only object with this kind and name, or throws. Without a name, it ignores the objects that generate Secrets by default. */
   one(kind: string, name?: string): PlainObject;
 }
 
@@ -24,7 +24,7 @@ export function synth(props: RedisSentinelProps = {}, more: (cache: RedisSentine
   chart.node.setContext(QUIET_CONTEXT, true);
   const cache = new RedisSentinel(chart, 'cache', { name: 'cache', ...props });
   more(cache, chart);
-  return inspect(cache, chart.toJson());
+  return inspect(cache, chart.toJson(), props.auth ? isForInternalSecret : isForSecret);
 }
 
 /** Whether an object is one of those that generate the internal Secret, which almost every topology has. */
@@ -32,7 +32,13 @@ export function isForInternalSecret({ metadata }: PlainObject): boolean {
   return metadata.name.includes('-internal-auth');
 }
 
-function inspect(cache: RedisSentinel, objects: PlainObject[]): Synthesized {
+const isForSecret = ({ metadata }: PlainObject) => metadata.labels?.['app.kubernetes.io/component'] === 'secret';
+
+function inspect(
+  cache: RedisSentinel,
+  objects: PlainObject[],
+  isIgnored: (object: PlainObject) => boolean,
+): Synthesized {
   const all = (kind: string) => objects.filter((object) => object.kind === kind);
   return {
     cache,
@@ -41,7 +47,7 @@ function inspect(cache: RedisSentinel, objects: PlainObject[]): Synthesized {
     config: objects.find(({ data = {} }) => 'redis.conf' in data),
     one(kind, name) {
       const found = all(kind).filter((object) =>
-        name === undefined ? !isForInternalSecret(object) : object.metadata.name === name,
+        name === undefined ? !isIgnored(object) : object.metadata.name === name,
       );
       if (found.length === 1) return found[0];
       const names = objects.map((object) => `${object.kind} ${object.metadata.name}`).join(', ');

@@ -225,8 +225,8 @@ it.each<RedisSentinelProps>([
   expect(() => synth(props)).toThrow(/must not hold both the internal password and an application's/);
 });
 
-it('no Job creates a Secret if the internal Secret is provided', () => {
-  const { all, one } = synth({ internalSecret: 'mine' });
+it('no Job creates a Secret if both Secrets are provided', () => {
+  const { all, one } = synth({ internalSecret: 'mine', auth: Auth.fromSecret() });
   expect([all('Job'), all('Role')]).toEqual([[], []]);
   expect(one('StatefulSet').spec.template.spec.volumes[1].secret).toMatchObject({ secretName: 'mine', optional: true });
 });

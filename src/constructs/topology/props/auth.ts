@@ -23,14 +23,14 @@ import { userKeys, userRules } from './users.js';
 export interface AuthProps {
   /**
    * The source of the applications' password. `none` is allowed only if `network` restricts the clients, or with `allowInsecureAuth`.
-   * @default - the key `password` of the Secret `<name>-auth`, which must exist
+   * @default - a Job generates the password, in the Secret `<name>-auth`
    * @example
    * Auth.fromSecret(secret, { key: 'password', users: [{ name: 'shop' }] })
    */
   readonly auth?: Auth;
   /**
    * An existing Secret with the passwords of the topology's own components, in the keys `password` and `verification`.
-   * No application may read it. Set this if no Job may create Secrets in the namespace.
+   * No application may read it. If no Job may create Secrets in the namespace, set this, and name a Secret in `auth`.
    * @default - the Secret `<name>-internal-auth`, which a Job generates unless `standbyOf` is set
    */
   readonly internalSecret?: NameOrResource;
@@ -125,7 +125,7 @@ export const authKeys: EntriesOf<AuthProps> = {
 };
 
 export function resolveAuth({ auth, internalSecret, allowInsecureAuth }: AuthProps): AuthSettings {
-  return { auth: auth ?? Auth.fromSecret(), internalSecret: nameOf(internalSecret), allowInsecureAuth };
+  return { auth: auth ?? Auth.generated(), internalSecret: nameOf(internalSecret), allowInsecureAuth };
 }
 
 /** Validates the authentication settings. Error messages never include a password. */
@@ -133,6 +133,7 @@ export function* authRules(settings: AuthSettings & NamingSettings & NetworkSett
   const { source, sentinels } = settings.auth;
   yield* unauthenticatedAccessRules(settings);
   yield* internalSecretRules(settings);
+  yield* secretNameCollisionRules(settings);
   yield* userRules(settings.auth, settings.name);
   if (sentinels?.secret) yield* secretRules(sentinels.secret, ['auth', 'sentinels', 'secret']);
   switch (source.kind) {
@@ -189,6 +190,20 @@ function* internalSecretRules({ auth, internalSecret, name }: AuthSettings & Nam
   yield {
     path: [internalSecret === undefined ? 'auth' : 'internalSecret'],
     message: `The Secret '${internal}' must not hold both the internal password and an application's password. Use two Secrets. With the internal password, an application would be the administrator.`,
+  };
+}
+
+/** Rejects a name such as `shop-internal`, whose Secret `shop-internal-auth` is also a Secret of the topology `shop`. */
+function* secretNameCollisionRules({ name, auth: { source } }: AuthSettings & NamingSettings): Generator<Violation> {
+  const isNamedByUser = source.kind === 'secret' && source.name !== undefined;
+  if (isNamedByUser || source.kind === 'none' || source.kind === 'external') return;
+  const { secret } = objectNames(name);
+  const { internalSecret, backupSecret, externalSecret } = objectNames('');
+  const suffix = [internalSecret, backupSecret, externalSecret].find((each) => secret.endsWith(each));
+  if (suffix === undefined) return;
+  yield {
+    path: ['name'],
+    message: `'name' must not be '${name}' unless 'auth' names a Secret, because '${secret}' is also a Secret of a topology '${secret.slice(0, -suffix.length)}'. Choose another name. If this topology is already deployed, keep its password with auth: Auth.fromSecret('${secret}'), or 'auth: { secret: { name: ${secret} } }' in a topology file.`,
   };
 }
 

@@ -128,7 +128,7 @@ describe('diff', () => {
   });
 
   test("with --cluster reads the live objects in the namespace of the file, but not the user's Secret", async () => {
-    const text = 'memory: 1Gi\nnamespace: caches\n';
+    const text = 'auth: { secret: {} }\nnamespace: caches\n';
     const items = topologyManifest(parseTopology('shop.yaml', text)).objects;
     const standIn = new FakeKubectl(liveCluster(items), { 'shop.yaml': text });
     expect(await standIn.run('diff', 'shop.yaml', '--cluster')).toEqual({
@@ -141,7 +141,7 @@ describe('diff', () => {
       '--namespace caches get statefulsets,deployments,services,configmaps,networkpolicies,pods -l app.kubernetes.io/name=redis-sentinel -o json',
       'get -f - --ignore-not-found --show-managed-fields -o json',
     ]);
-    expect(standIn.calls[1]?.stdin).not.toContain('"kind":"Secret"');
+    expect(standIn.calls[1]?.stdin).not.toContain('"name":"shop-auth"');
     writeFileSync(join(standIn.folder, 'shop.yaml'), `${text}servers: 5\n`);
     expect((await standIn.run('diff', 'shop.yaml', '--cluster')).status).toBe(1);
   });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
-import { labels } from '../../../../src/contract/names.js';
+import { labels, OWNER_KEY } from '../../../../src/contract/names.js';
 import { FakeKubectl } from '../support/fake-kubectl.js';
-import { objectsOf } from './topologies.js';
+import { changed, objectsOf } from './topologies.js';
 
 const listOf = (items: readonly KubeObject[]) => JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
 const objectOf = (kind: string, name: string, fields: object = {}, labels = {}): KubeObject => ({
@@ -45,8 +45,8 @@ describe('an object that an apply would overwrite', () => {
     expect(status).toBe(3);
   });
 
-  test("is no danger if it is the topology's, or a Secret that the user has created", async () => {
-    const result = await diff(TEXT, TEXT, [...objectsOf(TEXT), objectOf('Secret', 'cache-auth')]);
+  test("is no danger if it is the topology's", async () => {
+    const result = await diff(TEXT, TEXT, [...objectsOf(TEXT), objectOf('Secret', 'cache-auth', {}, labels('cache'))]);
     expect(result).toMatchObject({ status: 0, stdout: 'cache: no change\n' });
   });
 
@@ -74,4 +74,33 @@ test.each([
     '--cluster',
   );
   expect(stdout).toBe('cache: no change\n');
+});
+
+describe('a Secret that the topology would generate', () => {
+  const BACKUP = 'backup: { schedule: "0 3 * * *", to: s3:a }';
+  const output = ({ stdout }: { stdout: string }) => stdout.replaceAll(/\s+/g, ' ');
+
+  test.each([
+    ['cache-auth', {}, "Auth.fromSecret('cache-auth')"],
+    ['cache-internal-auth', labels('cache-internal'), "internalSecret: 'cache-internal-auth'"],
+    ['cache-backup-auth', labels('other'), "passwordSecret: 'cache-backup-auth'"],
+  ])('is a danger if another application has a Secret %s', async (name, owner, setting) => {
+    const result = await diff(BACKUP, undefined, [objectOf('Secret', name, {}, owner)]);
+    expect(output(result)).toContain(`danger The topology would generate the Secret ${name}, which already exists`);
+    expect(output(result)).toContain(setting);
+    expect(result.status).toBe(3);
+  });
+
+  test('is a danger if the running topology reads it, and the advice keeps the password', async () => {
+    const advice = /To keep the password, set .?auth: Auth\.fromSecret\('cache-auth'\)/;
+    const result = await diff('memory: 1Gi', 'auth: { secret: {} }', [objectOf('Secret', 'cache-auth')]);
+    expect([result.status, output(result)]).toEqual([3, expect.stringMatching(advice)]);
+    expect(changed('auth: { secret: {} }', '').findings[0]?.advice).toMatch(advice);
+    expect(changed('auth: { secret: {} }', 'auth: { secret: { name: cache-auth } }').change).toBe('none');
+  });
+
+  test('is no danger once the user has marked it', async () => {
+    const marked = objectOf('Secret', 'cache-auth', { data: { [OWNER_KEY]: btoa('cache') } });
+    expect((await diff('memory: 1Gi', 'auth: { secret: {} }', [marked])).status).toBe(1);
+  });
 });

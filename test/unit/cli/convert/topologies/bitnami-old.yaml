@@ -11,6 +11,7 @@ maxmemoryPolicy: volatile-ttl
 # the converted `persistence` and `maxmemoryPolicy`.
 profile: async
 persistence: none
+auth: { secret: {} }
 access: { master: true }
 
 # Not converted:

@@ -9,6 +9,7 @@ memory: 768Mi
 # No acknowledged write is lost, but a write now waits for a disk and a replica. `async` replies without
 # waiting, as the old installation did.
 profile: durable
+auth: { secret: {} }
 # As in the source, passwords and data leave the cluster unencrypted. Prefer 'tls'.
 allowPlainText: true
 access: { master: { type: LoadBalancer, loadBalancerClass: tailscale } }

@@ -10,6 +10,7 @@ engine: { valkey: 8.1.13 }
 # waiting, as the old installation did.
 profile: durable
 persistence: { size: 5Gi }
+auth: { secret: {} }
 tls: { secret: { name: valkey-tls, keys: { certificate: server.crt, key: server.key } } }
 access: { master: true }
 
