@@ -42,7 +42,7 @@ export function explain(key: string): Explanation {
   for (const [depth, name] of path.entries()) {
     found = Object.hasOwn(entries, name) ? entries[name] : undefined;
     if (!found) throw unknownKeyError(path.slice(0, depth), name, Object.keys(entries), path);
-    steps.push({ name, siblings: requiredSiblings(name, above), inList: above !== undefined && 'isList' in above });
+    steps.push({ name, siblings: requiredSiblings(name, above), inList: above?.item !== undefined });
     above = found;
     entries = entriesOf(found);
   }

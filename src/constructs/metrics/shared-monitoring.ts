@@ -1,6 +1,9 @@
 import { Construct } from 'constructs';
 import type { Labels } from '../../contract/names.js';
 import { addPrometheusObject } from '../kube/objects.js';
+import { mapping } from '../schema/mappings.js';
+import { assertOptions } from '../schema/props-check.js';
+import { text, textsByName } from '../schema/value-kind.js';
 import { addDashboard, dashboard, GRAFANA_LABEL } from './dashboard/dashboard.js';
 import type { MonitoredTopology } from './monitored-topology.js';
 import { alertGroups } from './rules/alerts.js';
@@ -20,6 +23,15 @@ export interface SharedMonitoringProps {
    */
   readonly runbooks?: string;
 }
+
+const SCHEMA = mapping<SharedMonitoringProps>(
+  {
+    namespace: text('monitoring'),
+    labels: textsByName('{ release: prometheus }'),
+    runbooks: text('https://wiki.example/runbooks'),
+  },
+  "{ namespace: 'monitoring' }",
+);
 
 const NAME = 'redis-sentinel-shared';
 
@@ -63,6 +75,7 @@ const ANY_TOPOLOGY: MonitoredTopology = {
 export class SharedMonitoring extends Construct {
   constructor(scope: Construct, id: string, props: SharedMonitoringProps = {}) {
     super(scope, id);
+    assertOptions('SharedMonitoring', SCHEMA, props);
     const { namespace, labels, runbooks } = props;
     const spec = { groups: alertGroups(ANY_TOPOLOGY, runbooks) };
     addPrometheusObject(this, 'Rules', 'PrometheusRule', { name: `${NAME}-alerts`, namespace, labels }, spec);

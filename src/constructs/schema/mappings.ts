@@ -67,7 +67,7 @@ function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown
   for (const [key, kind] of Object.entries(entries)) {
     const child = at.at(key);
     if ([...tooShallow.values()].includes(key)) continue;
-    if (Object.hasOwn(input, key)) {
+    if (Object.hasOwn(input, key) && input[key] !== undefined) {
       const value = child.valid(() => kind.read(input[key], child));
       if (value !== undefined) values[key] = value;
     } else if (kind.required) {
@@ -78,7 +78,7 @@ function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown
   for (const key of Object.keys(input)) {
     const parent = tooShallow.get(key);
     if (parent !== undefined) at.at(key).unknown(`belongs under '${parent}'. Indent it by 2 more spaces.`);
-    else if (!Object.hasOwn(entries, key)) reportUnknown(at.at(key), key, known);
+    else if (!Object.hasOwn(entries, key) && input[key] !== undefined) reportUnknown(at.at(key), key, known);
   }
   return values;
 }
@@ -209,8 +209,9 @@ export function alternatives<W extends object, B extends object, T>(
       return at.error(`must be ${allowed}, got ${describeValue(input)}${hint}`);
     }
     return at.valid(() => {
-      const values = readEntries({ [name]: each[name] as ValueKind<unknown>, ...nested }, input, at, name);
-      return make(values as Partial<W>, values as B);
+      const entries = { [name]: each[name] as ValueKind<unknown>, ...nested };
+      const { [name]: value, ...common } = readEntries(entries, input, at, name);
+      return make({ [name]: value } as Partial<W>, common as B);
     });
   };
   return {

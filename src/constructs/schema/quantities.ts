@@ -1,5 +1,5 @@
 import { Duration, Size, SizeRoundingBehavior } from 'cdk8s';
-import { assertInstance, describeValue, type PropClass, type ValueKind } from './value-kind.js';
+import { describeValue, type PropClass, type ValueKind } from './value-kind.js';
 
 // These classes are recognized by a method, because an application may have its own copy of cdk8s.
 const SIZE: PropClass = {
@@ -119,6 +119,7 @@ export function sizeText(bytes: number): string {
 export function cpu(): ValueKind<string> {
   return {
     example: '100m',
+    fromObject: ({ amount }) => amount,
     schema: () => ({ type: ['string', 'number'], pattern: '^(\\d+m|\\d+(\\.\\d{1,3})?)$' }),
     read(input, at) {
       const text = typeof input === 'number' ? String(input) : input;
@@ -130,7 +131,6 @@ export function cpu(): ValueKind<string> {
 
 /** Converts a duration to milliseconds, without throwing on a fraction. */
 export function milliseconds(duration: Duration): number {
-  assertInstance(DURATION, duration);
   return duration.toMilliseconds({ integral: false });
 }
 
@@ -141,7 +141,6 @@ export function seconds(duration: Duration): number {
 
 /** Converts a size to whole bytes, rounded down. */
 export function bytes(size: Size): number {
-  assertInstance(SIZE, size);
   return Math.floor(size.toKibibytes({ rounding: SizeRoundingBehavior.NONE }) * 1024);
 }
 

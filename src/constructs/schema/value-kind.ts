@@ -14,6 +14,10 @@ export interface ValueKind<T> {
   readonly required?: true;
   /** Set if the prop is an instance of a class, and so differs from the value in a topology file. */
   readonly propClass?: PropClass;
+  /** The schema of the items, if the value is a list. */
+  readonly item?: ValueKind<unknown>;
+  /** Converts an object that a prop accepts instead of a string, such as a cdk8s `Cron`. */
+  fromObject?(value: Readonly<Record<string, unknown>>, at: ReadContext): unknown;
   schema(): JsonSchema;
   /** Parses the input. If the input is invalid, records the errors in `at`. */
   read(input: unknown, at: ReadContext): T | undefined;
@@ -23,12 +27,9 @@ export interface ValueKind<T> {
 export interface PropClass {
   /** An expression that creates a value, for error messages. */
   readonly example: string;
+  /** Whether a wrong value could be a password, which no error may show. */
+  readonly isSensitive?: boolean;
   isInstance(value: unknown): boolean;
-}
-
-/** Throws if plain JavaScript has passed a value of another type to a factory, such as `Persistence.appendOnly()`. */
-export function assertInstance({ example, isInstance }: PropClass, value: unknown): void {
-  if (!isInstance(value)) throw new Error(`Expected a value such as ${example}, got ${describeValue(value)}.`);
 }
 
 export function required<T>(kind: ValueKind<T>): ValueKind<T> {
@@ -156,9 +157,7 @@ export function textsByName(example: string): ValueKind<Readonly<Record<string, 
     read(input, at) {
       if (!isMapping(input))
         return at.error(`must be a mapping of strings such as ${example}, got ${describeValue(input)}`);
-      const texts: Record<string, string> = {};
-      for (const [name, one] of Object.entries(input)) texts[name] = value.read(one, at.at(name)) ?? '';
-      return texts;
+      return Object.fromEntries(Object.entries(input).map(([name, one]) => [name, value.read(one, at.at(name)) ?? '']));
     },
   };
 }
@@ -166,7 +165,8 @@ export function textsByName(example: string): ValueKind<Readonly<Record<string, 
 export function listOf<T>(item: ValueKind<T>, example = `[${item.example}]`): ValueKind<readonly T[]> {
   return {
     // A list of mappings exposes its items' keys, so that they can be looked up and documented.
-    ...('entries' in item && { entries: item.entries, isList: true }),
+    ...('entries' in item && { entries: item.entries }),
+    item,
     example,
     schema: () => ({ type: 'array', items: item.schema() }),
     read(input, at) {

@@ -18,11 +18,13 @@ import {
   peerSelectorConfig,
   podsOf,
 } from '../network/topology-network-policy.js';
+import { assertOptions } from '../schema/props-check.js';
 import { TopologyValidationError } from '../schema/violation.js';
+import { bindOptions, typeViolations } from './api-schema.js';
 import { clientFacts } from './client-settings.js';
 import { contextOf, type TopologyContext } from './parts/context.js';
 import { clientPorts } from './parts/network-policies.js';
-import { type RedisSentinelProps, typeViolations } from './props.js';
+import type { RedisSentinelProps } from './props.js';
 import { Topology, type TopologySettings } from './settings.js';
 
 /**
@@ -77,10 +79,10 @@ export class RedisSentinelReference extends Construct {
     scope: Construct,
     id: string,
     props: RedisSentinelProps,
-    { isImported }: { readonly isImported: boolean },
+    { isImported, isSubclass }: { readonly isImported: boolean; readonly isSubclass?: boolean },
   ) {
     super(scope, id);
-    const wrongTypes = typeViolations(props);
+    const wrongTypes = typeViolations(props, isSubclass);
     if (isImported && props.name === undefined) {
       wrongTypes.push({ path: ['name'], message: "'name' is required. Set it to the name of the existing topology." });
     }
@@ -140,6 +142,7 @@ export class RedisSentinelReference extends Construct {
    * cache.bind(deployment, { prefix: 'CACHE', sidecar: true });
    */
   bind(target: BindableContainer | BindableWorkload | ApiObject, options: BindOptions = {}): void {
+    assertOptions('bind()', bindOptions, options);
     this.clients.bind(target, options);
   }
 

@@ -95,7 +95,7 @@ export class RedisSentinel extends RedisSentinelReference {
    * @throws {@link TopologyValidationError} if the props are invalid.
    */
   constructor(scope: Construct, id: string, props: RedisSentinelProps = {}) {
-    super(scope, id, props, { isImported: false });
+    super(scope, id, props, { isImported: false, isSubclass: new.target !== RedisSentinel });
     const { settings, context, clientFacts: facts } = this;
     rejectNameCollisions(this);
 

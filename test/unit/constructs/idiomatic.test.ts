@@ -167,14 +167,14 @@ describe('a field that is passed to Kubernetes', () => {
   test('is checked in TypeScript too, and the error carries every violation', () => {
     const nodeAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 0, preference: {} }] };
     const create = () =>
-      new RedisSentinel(chartOf(), 'Cache', { masterName: '?', pod: { affinity: { nodeAffinity } } });
+      new RedisSentinel(chartOf(), 'Cache', { masterName: 1 as never, pod: { affinity: { nodeAffinity } } });
     const weightPath = ['pod', 'affinity', 'nodeAffinity', 'preferredDuringSchedulingIgnoredDuringExecution', 0];
     expect(create).toThrow(TopologyValidationError);
     expect(create).toThrow(
       expect.objectContaining({
         constructPath: 'shop/Cache',
         violations: [
-          { path: ['masterName'], message: expect.stringContaining("got '?'") },
+          { path: ['masterName'], message: expect.stringContaining('must be a string') },
           { path: weightPath, message: expect.stringContaining('from 1 to 100, got 0') },
         ],
       }),

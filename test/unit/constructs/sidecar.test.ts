@@ -211,7 +211,7 @@ describe("the sidecar's resources", () => {
 
   test.each([
     [{ memory: Size.mebibytes(16) }, "The memory limit in 'sidecar.resources' must be at least 32Mi"],
-    [{ cpu: 'much' }, "sidecar.resources.cpu: 'cpu' must be a CPU quantity"],
+    [{ cpu: 'much' }, "'sidecar.resources.cpu' must be a CPU quantity"],
     [{ requests: { cpu: '2' }, limits: { cpu: '1' } }, "'requests' must not exceed 'limits'"],
   ])('are validated: %#', (resources, message) => {
     expect(() => proxyOf({}, { resources })).toThrow(message);

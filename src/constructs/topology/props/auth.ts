@@ -11,6 +11,7 @@ import { listedUsers, secretsOf } from '../../auth/password.js';
 import { NODE_IMAGE } from '../../kube/images.js';
 import { type NameOrResource, nameOf } from '../../kube/reference.js';
 import { alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
+import { reference } from '../../schema/props-check.js';
 import { duration, seconds } from '../../schema/quantities.js';
 import { choice, count, flag, required, text } from '../../schema/value-kind.js';
 import { isWithin, objectNameRules, secretRules, type Violation, violation } from '../../schema/violation.js';
@@ -120,7 +121,7 @@ const passwordSource = alternatives<Omit<AuthFields, keyof AuthOptions>, AuthOpt
 
 export const authKeys: EntriesOf<AuthProps> = {
   auth: either({ none: Auth.none() }, passwordSource),
-  internalSecret: text('cache-internal-auth'),
+  internalSecret: reference('cache-internal-auth'),
   allowInsecureAuth: flag(),
 };
 

@@ -12,12 +12,13 @@ import type { NetworkEgressRule } from '../../kube/objects.js';
 import { type NameOrResource, nameOf } from '../../kube/reference.js';
 import { Schedule } from '../../kube/schedule.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
+import { reference } from '../../schema/props-check.js';
 import { bytes, duration, milliseconds, sizeText } from '../../schema/quantities.js';
 import { hasToken } from '../../schema/tokens.js';
-import { count, flag, listOf, required, text, textsByName } from '../../schema/value-kind.js';
+import { count, flag, listOf, required, text, textsByName, type ValueKind } from '../../schema/value-kind.js';
 import { isWithin, objectNameRules, type Violation, violation } from '../../schema/violation.js';
 import type { ExternalSettings } from './external.js';
-import { egressRule, kubernetesRules } from './kubernetes.js';
+import { egressRule } from './kubernetes.js';
 
 /** The settings that pods need to access the bucket or PVC with the backups. */
 export interface BackupStoreOptions {
@@ -168,9 +169,13 @@ export interface BackupSettings {
   readonly restore?: ResolvedRestore;
 }
 
+function cron(example: string): ValueKind<string> {
+  return { ...text(example), fromObject: ({ expressionString }) => expressionString };
+}
+
 const STORE: EntriesOf<BackupStoreOptions> = {
-  config: text('cache-backup'),
-  claim: text('backups'),
+  config: reference('cache-backup'),
+  claim: reference('backups'),
   serviceAccount: mapping<BackupServiceAccountOptions>(
     {
       name: text('redis-backups'),
@@ -185,7 +190,7 @@ const STORE: EntriesOf<BackupStoreOptions> = {
 export const backupKeys: EntriesOf<BackupProps> = {
   backup: mapping<BackupOptions>(
     {
-      schedule: required(text('"0 3 * * *"')),
+      schedule: required(cron('"0 3 * * *"')),
       to: required(text('s3:bucket/redis')),
       keep: count(14),
       keepDaily: count(7),
@@ -193,9 +198,9 @@ export const backupKeys: EntriesOf<BackupProps> = {
       keepMonthly: count(12),
       prune: flag(),
       timeout: duration('30m'),
-      restoreTest: text('"0 5 * * 0"'),
+      restoreTest: cron('"0 5 * * 0"'),
       continuous: flag(),
-      passwordSecret: text('cache-backup-auth'),
+      passwordSecret: reference('cache-backup-auth'),
       ...STORE,
     },
     'backup: { schedule: "0 3 * * *", to: s3:bucket/redis }',
@@ -393,7 +398,6 @@ function* locationRules(location: BackupLocation, prop: string, key: string): Ge
     yield { path: [prop, 'serviceAccount', 'annotations'], message };
   }
   for (const [index, rule] of egress.entries()) {
-    yield* kubernetesRules([prop, 'egress', index], egressRule, rule);
     if (Object.keys(rule).length > 0) continue;
     const message = `'${prop}.egress' must contain rules with 'to', 'ports' or both. Write a rule such as { ports: [{ protocol: TCP, port: 443 }] }.`;
     yield { path: [prop, 'egress', index], message };

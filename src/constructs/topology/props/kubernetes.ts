@@ -19,7 +19,6 @@ import type {
 } from '../../kube/pod-options.js';
 import type { NetworkIngressRule } from '../../network/network.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
-import { ReadContext } from '../../schema/read-context.js';
 import { hasToken } from '../../schema/tokens.js';
 import {
   choice,
@@ -32,7 +31,6 @@ import {
   unquoted,
   type ValueKind,
 } from '../../schema/value-kind.js';
-import type { Violation } from '../../schema/violation.js';
 
 const MAX_PORT = 65535;
 const SET_OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist'] as const;
@@ -159,18 +157,6 @@ export const extraIngressRule = kubernetesType<NetworkIngressRule>(
   { from: listOf(networkPeer), ports: listOf(networkPort) },
   checkRestricts,
 );
-
-/** Validates a TypeScript prop against the schema for topology files, which checks more than the prop's type can. */
-export function* kubernetesRules<T>(path: Violation['path'], kind: ValueKind<T>, value?: T): Generator<Violation> {
-  if (value === undefined) return;
-  const context = ReadContext.begin();
-  // The round trip removes properties that are undefined.
-  kind.read(JSON.parse(JSON.stringify(value)), context);
-  for (const error of context.errors) {
-    const whole = [...path, ...error.path];
-    yield { path: whole, message: `'${whole.join('.')}' ${error.message}` };
-  }
-}
 
 /** Returns the error message for an invalid value, or false. */
 type Check<T> = (value: T) => string | false;

@@ -7,7 +7,7 @@ import {
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { choice, listOf, mapped, text, type ValueKind } from '../../schema/value-kind.js';
 import { isDnsLabel, type Violation, violation } from '../../schema/violation.js';
-import { extraEgressRule, extraIngressRule, kubernetesRules, networkPeer } from './kubernetes.js';
+import { extraEgressRule, extraIngressRule, networkPeer } from './kubernetes.js';
 
 /** The props for the NetworkPolicy. */
 export interface NetworkProps {
@@ -98,11 +98,7 @@ export function* networkRules({ network }: NetworkSettings): Generator<Violation
         "'from' must not be set if all clients are allowed, because it would have no effect. Remove it, or restrict 'clients'.",
     };
   }
-  yield* kubernetesRules(['network', 'from'], peers, network.from);
   if (network.metrics) yield* collectorRules(network.metrics);
-  if (typeof network.dns !== 'string') yield* kubernetesRules(['network', 'dns'], peers, network.dns);
-  yield* kubernetesRules(['network', 'ingress'], listOf(extraIngressRule), network.ingress);
-  yield* kubernetesRules(['network', 'egress'], listOf(extraEgressRule), network.egress);
 }
 
 function* collectorRules({ namespaces = [], from = [] }: MetricsNetworkOptions): Generator<Violation> {
@@ -113,5 +109,4 @@ function* collectorRules({ namespaces = [], from = [] }: MetricsNetworkOptions):
         "'metrics' must list the namespaces or peers that may scrape the metrics. Add the namespace of Prometheus with 'metrics: { namespaces: [monitoring] }', or remove it.",
     };
   }
-  yield* kubernetesRules(['network', 'metrics', 'from'], peers, from);
 }

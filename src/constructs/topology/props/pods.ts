@@ -10,6 +10,7 @@ import {
 import { GRACE_SECONDS } from '../../kube/pod-set.js';
 import { nameOf } from '../../kube/reference.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
+import { reference } from '../../schema/props-check.js';
 import { duration, seconds } from '../../schema/quantities.js';
 import { hasFormat } from '../../schema/tokens.js';
 import { choice, count, listOf, named, text, textsByName } from '../../schema/value-kind.js';
@@ -21,7 +22,7 @@ import {
   type Violation,
   violation,
 } from '../../schema/violation.js';
-import { kubernetesRules, nodeAffinity } from './kubernetes.js';
+import { nodeAffinity } from './kubernetes.js';
 import { annotationRules, labelRules } from './naming.js';
 
 /** The props for pod scheduling and customization. */
@@ -68,7 +69,7 @@ export const podKeys: EntriesOf<Omit<PodProps, 'podTemplate'>> = {
       priorityClassName: text('important'),
       runtimeClassName: text('gvisor'),
       schedulerName: text('volcano'),
-      imagePullSecrets: listOf(text('registry')),
+      imagePullSecrets: listOf(reference('registry')),
       labels: textsByName('{ team: shop }'),
       annotations: textsByName('{ sidecar.istio.io/inject: "false" }'),
       securityContext: either<'none' | PodUser>(
@@ -152,7 +153,6 @@ export function* podRules({ pod, grace }: PodSettings): Generator<Violation> {
     );
   }
   yield* tolerationRules(pod);
-  yield* kubernetesRules(['pod', 'affinity', 'nodeAffinity'], nodeAffinity, pod.affinity?.nodeAffinity);
   yield* userRules(pod.securityContext);
 }
 

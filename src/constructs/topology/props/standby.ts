@@ -7,7 +7,6 @@ import { secretNameRules, secretRules, type Violation, violation } from '../../s
 import { serviceKeys, serviceRules } from './access.js';
 import type { BackupSettings } from './backup.js';
 import { ADDRESS, type ExternalSettings, passwordKey, tlsEntries } from './external.js';
-import { kubernetesRules } from './kubernetes.js';
 import { peers } from './network.js';
 import type { PersistenceSettings } from './persistence.js';
 
@@ -53,7 +52,7 @@ export const standbyKeys: EntriesOf<StandbyProps> = {
 export function* standbyRules(settings: CheckedSettings): Generator<Violation> {
   const { standbyOf } = settings;
   if (!standbyOf) return;
-  const { server, password, tls, service, from = [] } = standbyOf;
+  const { server, password, tls, service } = standbyOf;
   if (!hasFormat(ADDRESS, server)) {
     const rule = "'standbyOf.server' must be a host with an optional port";
     yield violation(['standbyOf', 'server'], rule, server, 'Write it as cache.west.example.com:8390.');
@@ -61,7 +60,6 @@ export function* standbyRules(settings: CheckedSettings): Generator<Violation> {
   if (password) yield* secretRules({ key: 'password', ...password }, ['standbyOf', 'password']);
   if (tls) yield* secretNameRules(['standbyOf', 'tls', 'name'], tls.name);
   if (service) yield* serviceRules(['standbyOf', 'service'], service);
-  yield* kubernetesRules(['standbyOf', 'from'], peers, from);
   for (const message of conflicts(settings)) yield { path: ['standbyOf'], message };
 }
 

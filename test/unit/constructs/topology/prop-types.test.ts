@@ -1,7 +1,17 @@
 import { App, Chart } from 'cdk8s';
+import { Secret } from 'cdk8s-plus-34';
 import { expect, test } from 'vitest';
 import { topologyKeys } from '../../../../src/constructs/topology/props.js';
-import { Maxmemory, Persistence, RedisSentinel, TopologyValidationError } from '../../../../src/index.js';
+import {
+  Auth,
+  Engine,
+  Maxmemory,
+  Network,
+  Persistence,
+  RedisSentinel,
+  Tls,
+  TopologyValidationError,
+} from '../../../../src/index.js';
 
 function synthesize(props: object): unknown {
   const chart = new Chart(new App(), 'chart');
@@ -41,13 +51,47 @@ test.each([
   { persistence: Persistence.appendOnly({ size: '8Gi' as never }) },
   { maxmemory: Maxmemory.of('8Gi' as never) },
 ])('a factory that is given a string for a size reports the expected type', (props) =>
-  expect(() => synthesize(props)).toThrow("Expected a value such as Size.mebibytes(256), got '8Gi'"),
+  expect(() => synthesize(props)).toThrow("size' must be a value such as Size.mebibytes(256), got '8Gi'"),
 );
 
 test('a label may be called `name`', () => {
   expect(JSON.stringify(synthesize({ labels: { name: 'shop' } }))).toContain('"name":"shop"');
 });
 
-test('a subclass can pass on props of its own', () => {
-  expect(synthesize({ owner: 'shop', servers: undefined })).toEqual(synthesize({}));
+const untyped = (factory: unknown) => factory as (...values: unknown[]) => unknown;
+
+test.each([
+  [{ tls: untyped(Tls.fromSecret)({ name: 't', clients: 'required' }) }, 'Pass options separately'],
+  [{ tls: untyped(Tls.fromSecret)('t', {}, { clients: 'required' }) }, 'Call Tls.fromSecret(secret, options)'],
+  [{ tls: untyped(Tls.fromSecret)('t', { clients: true }) }, "'tls.clients' must be none, optional or required"],
+  [{ engine: untyped(Engine.redis)('8.2.1', { digest: 'a' }) }, "'engine' has too many arguments"],
+  [{ network: untyped(Network.open)({ namespaces: ['shop'] }) }, "'network.namespaces' is unknown"],
+  [{ auth: untyped(Auth.generated)({ users: [{ name: 'a', keys: 'a:*' }] }) }, "'auth.users.0.keys' must be a list"],
+  [
+    { auth: untyped(Auth.generated)({ users: [{ name: 'a', secret: 'a' }] }) },
+    "'auth.users.0.secret' must be a mapping",
+  ],
+  [{ auth: untyped(Auth.generated)({ users: [undefined] }) }, "'auth.users.0' is required"],
+  [{ users: [{ name: 'shop' }] }, "'users' is unknown"],
+  [{ registry: { name: 'mirror' } }, "'registry' must be a string"],
+])('an option in the wrong place or of the wrong type is not ignored: %#', (props, message) => {
+  expect(() => synthesize(props)).toThrow(message);
+});
+
+test('a factory without its required options reports them', () => {
+  expect(untyped(Tls.certManager)).toThrow("Tls.certManager() are invalid:\n  - 'options' is required");
+});
+
+test('a Secret of cdk8s-plus stands for its name', () => {
+  const secret = Secret.fromSecretName(new Chart(new App(), 'app'), 'Secret', 'mine');
+  const users = (from: object) => ({ auth: untyped(Auth.fromSecret)('all', { users: [{ name: 'a', secret: from }] }) });
+  expect(synthesize(users(secret))).toEqual(synthesize(users({ name: 'mine' })));
+  expect(synthesize({ tls: Tls.fromSecret(secret) })).toEqual(synthesize({ tls: Tls.fromSecret('mine') }));
+});
+
+test('a subclass can pass on props of its own, but no misspelled ones', () => {
+  class Subclass extends RedisSentinel {}
+  const create = (props: object) => () => new Subclass(new Chart(new App(), 'chart'), 'cache', { name: 'a', ...props });
+  expect(create({ owner: 'shop', servers: undefined })).not.toThrow();
+  expect(create({ backups: {} })).toThrow("did you mean 'backup'?");
 });

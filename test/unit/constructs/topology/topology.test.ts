@@ -1,5 +1,6 @@
 import { Duration, Size } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
+import { typeViolations } from '../../../../src/constructs/topology/api-schema.js';
 import { Topology } from '../../../../src/constructs/topology/settings.js';
 import { Auth, Profile, type RedisSentinelProps, Sentinels } from '../../../../src/index.js';
 import { EVERY_PROP, TOPOLOGIES } from '../topologies.js';
@@ -17,7 +18,7 @@ import { WRITE_SAFETY } from './refusals/write-safety.js';
 
 /** Returns the validation errors of the props. */
 function checkTopology(props: RedisSentinelProps & { readonly name: string }) {
-  return Topology.resolve(props).violations ?? [];
+  return Topology.resolve(props).violations ?? typeViolations(props);
 }
 
 /** The cases, grouped like the files in src/constructs/topology/props. */
