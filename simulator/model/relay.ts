@@ -107,6 +107,7 @@ export class SimulatedRelay extends Process {
       // A simulated replica reports its fsync without a second request.
       requestAcks: () => {},
       term: () => this.term,
+      reportsKeysInOrder: true,
       watchKeys: (_, changed) => new SimulatedKeyWatch(this, changed),
       connectWitness: (address) =>
         new SimulatedWitness(
@@ -254,7 +255,7 @@ class SimulatedRelaySession {
     };
     const hold = () => this.logic.hold(this, release);
     this.held++;
-    if (!keys || !this.logic.check(this, keys, (isSafe) => (isSafe ? release() : hold()))) hold();
+    if (!keys || !this.logic.check(this, keys, (verdict) => (verdict === 'hold' ? hold() : release()))) hold();
     const { random, isQuiet, stallsGateways } = this.gateway.world;
     if (stallsGateways && !isQuiet && random.chance(STALL_SHARE)) this.gateway.occupy(random.between(0, MAX_STALL_MS));
   }

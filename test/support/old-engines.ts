@@ -23,7 +23,7 @@ export function limitOf(kind: EngineKind, version: string, usesRelay = false): s
   if (!isAtLeast(version, OLDEST_WORKING_REDIS)) {
     return `${name} lacks SENTINEL DEBUG and multi-part AOF. Tests with real servers need ${OLDEST_WORKING_REDIS}.`;
   }
-  // Redis 7.0 has no WAITAOF, so the relay uses WAIT instead.
+  // Redis 7.0 has no WAITAOF, which rehearsals and tests emulate.
   const hangs = isAtLeast(version, '7.2') && !isAtLeast(version, OLDEST_DURABLE_VERSION.redis);
   if (!usesRelay || !hangs) return undefined;
   return `In ${name}, WAITAOF hangs after SPUBLISH. Tests of the durable profile need ${OLDEST_DURABLE_VERSION.redis}.`;

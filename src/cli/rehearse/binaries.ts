@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, realpathSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
-import { versionIn } from '../../contract/versions/version.js';
+import waitAofPreload from 'program:cli/rehearse/wait-aof-preload.ts';
+import { isAtLeast, versionIn } from '../../contract/versions/version.js';
 
 export type EngineName = 'redis' | 'valkey';
 /** The shell and utilities that the containers use: this machine's, or BusyBox as in Alpine images. */
@@ -15,7 +16,11 @@ export interface Binaries {
   readonly path: string;
   /** The path of the local shell to run when a container's command calls `/bin/sh`. */
   readonly shell: string;
+  /** The options for the gateway's Node.js. They emulate `WAITAOF` if the server lacks it, and are empty otherwise. */
+  readonly gatewayOptions: readonly string[];
 }
+
+const FIRST_VERSION_WITH_WAITAOF = '7.2';
 
 /** The `PATH` of the official images. */
 const IMAGE_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -33,9 +38,12 @@ export function gatherBinaries(folder: string, engine: EngineName, shell: ShellK
   // Keep the file names, because Redis selects its mode from the name under which it is started.
   for (const program of [server, client]) if (program) symlinkSync(program, join(folder, basename(program)));
   const version = versionIn(execFileSync(server, ['--version'], { encoding: 'utf8' })) ?? 'of unknown version';
-  if (shell === 'system') return { version, path: `${folder}:${IMAGE_PATH}`, shell: '/bin/sh' };
+  const preload = join(folder, 'wait-aof.cjs');
+  const gatewayOptions = isAtLeast(version, FIRST_VERSION_WITH_WAITAOF) ? [] : ['--require', preload];
+  if (gatewayOptions.length > 0) writeFileSync(preload, waitAofPreload);
+  if (shell === 'system') return { version, gatewayOptions, path: `${folder}:${IMAGE_PATH}`, shell: '/bin/sh' };
   linkBusybox(folder);
-  return { version, path: folder, shell: join(folder, 'sh') };
+  return { version, gatewayOptions, path: folder, shell: join(folder, 'sh') };
 }
 
 function linkBusybox(folder: string): void {

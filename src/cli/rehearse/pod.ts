@@ -15,6 +15,7 @@ export interface SharedPodSettings {
   /** The path of the local shell to run when a container's command calls `/bin/sh`. */
   readonly shell: string;
   readonly path: string;
+  readonly gatewayOptions: readonly string[];
   readonly secret: SecretValue;
   readonly modules: Modules;
   readonly backoffMs: readonly number[];
@@ -142,11 +143,12 @@ export class LocalPod {
     const command = [...(spec.command ?? []), ...(spec.args ?? [])];
     if (command.length === 0)
       throw new Error(`container '${spec.name}' of pod '${this.name}' has no command to rehearse`);
+    const options = spec.name === 'gateway' ? this.settings.gatewayOptions : [];
     const preStop = spec.lifecycle?.preStop?.exec?.command;
     return {
       title: `${this.name}/${spec.name}`,
-      command: localCommand(command),
-      env: { ...environmentOf(spec, this.context, mapPaths), PATH: this.settings.path, REHEARSAL: 'yes' },
+      command: localCommand(command).toSpliced(1, 0, ...options),
+      env: { ...environmentOf(spec, this.context, mapPaths), PATH: this.settings.path },
       folder: this.folder,
       log: join(this.folder, 'logs', `${spec.name}.log`),
       preStop: preStop && localCommand(preStop),

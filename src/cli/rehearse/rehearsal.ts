@@ -421,12 +421,12 @@ function hostsOf({ servers, separateSentinels }: RehearsedManifest): Map<string,
   ]);
 }
 
-function notesOn(manifest: RehearsedManifest, { version }: Binaries): string[] {
+function notesOn(manifest: RehearsedManifest, { version, gatewayOptions }: Binaries): string[] {
   const engine = manifest.declared('ENGINE', 'redis') as EngineName;
   const { isDurable } = manifest;
   const oldest = (isDurable ? OLDEST_DURABLE_VERSION : OLDEST_VERSION)[engine];
   const unsupported = `the local ${engine}-server ${version} is not supported, so results may differ. Put ${oldest} or newer on the PATH`;
-  const lacksWaitAof = isDurable && !isAtLeast(version, OLDEST_VERSION.redis);
+  const lacksWaitAof = isDurable && gatewayOptions.length > 0;
   return [
     ...(isAtLeast(version, oldest) ? [] : [unsupported]),
     ...(lacksWaitAof ? [`Redis ${version} has no WAITAOF, so replies do not wait for the replicas' disks`] : []),

@@ -29,6 +29,8 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   readonly sentinels: readonly string[];
   readonly quorum: number;
   readonly maxReadStaleness?: Duration;
+  /** The number of the server's I/O threads. @default 1 */
+  readonly ioThreads?: number;
   /** The port on which the server itself listens. */
   readonly serverPort: number;
   /** The port on which Sentinel itself listens. */

@@ -38,6 +38,7 @@ export function gatewayContainers(props: MemberPodProps, parts: PodProcesses): C
         RELAY_BUFFER_BYTES: relayBufferBytes(bytes(resources.gateway.limits.memory)),
         RELAY_CONNECTIONS: connectionLimits(props).relay,
       }),
+      ...(isDurable && (facts.ioThreads ?? 1) > 1 && { IO_THREADS: 'yes' }),
       ...(facts.maxReadStaleness && { MAX_READ_STALENESS_MS: milliseconds(facts.maxReadStaleness) }),
       ...(facts.tls && { TLS_CLIENTS: facts.tls.clients }),
       ...(facts.tls?.transition && { TLS_TRANSITION: facts.tls.transition }),

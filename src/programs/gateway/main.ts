@@ -24,6 +24,7 @@ import {
   serveHttp,
 } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
+import { addressesByName, readSavedAddresses } from '../runtime/member-addresses.js';
 import { renderMetrics } from '../runtime/metrics.js';
 import { frontMetrics, refusedBy, startFronts } from './front/fronts.js';
 import { terminatorOptions } from './net/certificate.js';
@@ -71,7 +72,8 @@ function sendHeartbeats({ response }: HttpExchange, relay: RunningRelay, refused
 }
 
 function relaySettings(settings: GatewaySettings): RelaySettings {
-  const { bind, runDir, dataDir, engine, maxStaleMs, isRehearsal, bufferBytes, relayConnections, tls } = settings;
+  const { bind, runDir, dataDir, engine, maxStaleMs, hasIoThreads, bufferBytes, relayConnections, tls } = settings;
+  const members = settings.front?.members;
   return {
     serverSocket: join(runDir, SERVER_SOCKET_FILE),
     host: bind,
@@ -81,7 +83,11 @@ function relaySettings(settings: GatewaySettings): RelaySettings {
     aofDir: join(dataDir, 'redis', AOF_DIR),
     engine,
     maxStaleMs,
-    isRehearsal,
+    hasIoThreads,
+    ipOf: (peer) => {
+      const saved = members && readSavedAddresses({ ...members, runDir });
+      return saved && addressesByName(members, saved).get(peer);
+    },
     bufferBytes,
     maxConnections: relayConnections,
     tls: tls && terminatorOptions(tls, runDir),

@@ -13,7 +13,8 @@ export interface GatewaySettings {
   readonly dataDir: string;
   /** The `maxReadStaleness` in milliseconds, or 0. */
   readonly maxStaleMs: number;
-  readonly isRehearsal: boolean;
+  /** Whether the server has `io-threads` above 1. */
+  readonly hasIoThreads: boolean;
   /** The bytes that the relay may use for buffered requests and replies. 0 without a relay. */
   readonly bufferBytes: number;
   /** The number of clients that the relay accepts. 0 without a relay. */
@@ -45,7 +46,7 @@ export function readSettings(environment: Environment): GatewaySettings {
       engine: isDurable ? read.oneOf('ENGINE', ['redis', 'valkey'] as const) : undefined,
       dataDir: isDurable ? read.path('DATA_DIR') : '',
       maxStaleMs: read.has('MAX_READ_STALENESS_MS') ? read.number('MAX_READ_STALENESS_MS', 1) : 0,
-      isRehearsal: read.has('REHEARSAL'),
+      hasIoThreads: read.has('IO_THREADS'),
       bufferBytes: isDurable ? read.number('RELAY_BUFFER_BYTES', 1) : 0,
       relayConnections: isDurable ? read.number('RELAY_CONNECTIONS', 1) : 0,
       tls: read.has('TLS_CLIENTS') ? readTls(read) : undefined,

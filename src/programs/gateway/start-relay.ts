@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import type { EngineKind } from '../../contract/engine/engine.js';
 import type { HostConnections } from '../../contract/evidence.js';
 import type { RelayAccess, RelayEvent } from '../../contract/relay.js';
@@ -8,7 +9,8 @@ import { ask } from '../../redis/connection.js';
 import type { Logger } from '../runtime/log.js';
 import { counter, gauge, type MetricFamily } from '../runtime/metrics.js';
 import { AckRequester } from './evidence/ack-requester.js';
-import { ServerKeyWatch } from './evidence/key-watch.js';
+import { loadCommands } from './evidence/command-loader.js';
+import { roundTripsPerSync, ServerKeyWatch } from './evidence/key-watch.js';
 import { MasterFile } from './evidence/master-file.js';
 import { askPeer, countReplicas, localEndpoint, peerEndpoint, ServerLink } from './evidence/server-link.js';
 import { PeerWitness } from './evidence/witness.js';
@@ -18,6 +20,7 @@ import { BufferBudget, type SocketOpener } from './net/wire.js';
 import type { RelayPort } from './release/host.js';
 import { Relay } from './release/relay.js';
 import { RelayReport } from './report.js';
+import { CommandTable } from './resp/commands.js';
 import type { RelayPorts } from './session/published-ports.js';
 import { SESSION_TICK_MS, Session, type SessionServices } from './session/session.js';
 import { SharedConnections } from './session/shared-connections.js';
@@ -39,8 +42,10 @@ export interface RelaySettings extends ListenerOptions {
   readonly engine?: EngineKind;
   /** See `RelayHost.maxStaleMs`. @default 0 */
   readonly maxStaleMs?: number;
-  /** Whether the server may lack `WAITAOF`, as a laptop's Redis 7.0 does. Elsewhere, such a server serves no client. */
-  readonly isRehearsal: boolean;
+  /** Whether the server has `io-threads` above 1. @default false */
+  readonly hasIoThreads?: boolean;
+  /** Returns the IP address of a peer that is known by its name. @default - the name is looked up in DNS */
+  readonly ipOf?: (peer: string) => string | undefined;
   /** The bytes that the buffered requests and replies of all clients may use. */
   readonly bufferBytes: number;
   /** The `minDemand` of `SharedConnections`. */
@@ -83,29 +88,35 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
       log({ event: 'fsync-failed', message: `No write is confirmed until the master changes: ${message}.` }),
   );
   const acks = new AckRequester((current) => localEndpoint(path, current), settings.engine === 'valkey');
+  const addressOf = (peer: string) => ({ host: peer, port: ports.read, ip: settings.ipOf?.(peer) });
+  const roundTrips = roundTripsPerSync(settings.engine ?? 'redis', settings.hasIoThreads ?? false);
   const relay = new Relay({
     now: () => performance.now(),
     after: (ms, run) => setTimeout(run, ms).unref(),
     defer: setImmediate,
     access,
-    connect: () => new ServerLink(path, access(), acks, settings.isRehearsal),
-    askPeer: (peer, done) => void askPeer({ host: peer, port: ports.read }, access).then(done),
+    connect: () => new ServerLink(path, access(), acks),
+    askPeer: (peer, done) => void askPeer(addressOf(peer), access).then(done),
     file,
     requestAcks: (current) => acks.request(current),
     term,
-    watchKeys: (current, changed) => new ServerKeyWatch(localEndpoint(path, current), changed),
-    connectWitness: (peer) => new PeerWitness(() => peerEndpoint({ host: peer, port: ports.read }, access())),
+    reportsKeysInOrder: roundTrips < Infinity,
+    watchKeys: (current, changed) => new ServerKeyWatch(localEndpoint(path, current), roundTrips, changed),
+    connectWitness: (peer) => new PeerWitness(() => peerEndpoint(addressOf(peer), access())),
     maxStaleMs: settings.maxStaleMs ?? 0,
     report,
   });
   const sessions = new Set<Session>();
   const budget = new BufferBudget(settings.bufferBytes);
   const shared = new SharedConnections(path, budget, settings.sharingDemand);
+  const commands = new CommandTable();
+  const stopLoading = loadCommands(() => localEndpoint(path, access()), commands);
   let needsLogin: Promise<boolean> | undefined;
   const services: SessionServices = {
     relay,
     budget,
-    path,
+    commands,
+    openServer: (onread) => connect({ path, allowHalfOpen: true, onread }),
     ports,
     shared,
     countReplicas: (args, signal) => countReplicas(path, access, args, signal),
@@ -163,6 +174,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     ],
     close: () => {
       clearInterval(ticks);
+      stopLoading();
       for (const listener of listeners) listener.close();
       relay.close();
       acks.close();

@@ -2,21 +2,31 @@
 
 import { rmSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { CommandTable } from '../../../src/programs/gateway/resp/commands.js';
+import { readCommandsIn } from '../../../src/programs/gateway/resp/key-specs.js';
+import { Request } from '../../../src/programs/gateway/resp/request.js';
 import type { RelaySettings } from '../../../src/programs/gateway/start-relay.js';
 import { Connection } from '../../../src/redis/connection.js';
+import { encode } from '../../../src/redis/encode.js';
+import type { Reply } from '../../../src/redis/outcome.js';
 import { freePort } from '../../support/free-port.js';
 import { everyWrite } from '../engines/write-commands.js';
-import { type Program, RELAYED_PROGRAMS } from '../mover/support/plain-server.js';
+import { type PlainServer, type Program, RELAYED_PROGRAMS } from '../mover/support/plain-server.js';
 import { PEER_A, relayTo, replicaOf, resume, server, stall, until } from './relayed-servers.js';
 
-async function witnessed(program?: Program, settings: Partial<RelaySettings> = {}) {
-  const master = await server(program);
+async function relays(master: PlainServer, settings: Partial<RelaySettings>) {
   const replica = await replicaOf(master, PEER_A);
   const readPort = await freePort();
   const peer = await relayTo(replica, {}, { host: PEER_A, readPort });
   const relayed = await relayTo(master, {}, { readPort, ...settings });
   for (const { termFile } of [peer, relayed]) writeFileSync(termFile, 'first');
-  const reader = await relayed.admitted();
+  return { replica, peer, reader: await relayed.admitted(), ...relayed };
+}
+
+async function witnessed(program?: Program, settings: Partial<RelaySettings> = {}) {
+  const master = await server(program);
+  const relayed = await relays(master, settings);
+  const { replica, reader } = relayed;
   /** Returns once all changes are confirmed, and the replica is stalled. */
   const settle = async () => {
     await resume(replica);
@@ -30,7 +40,7 @@ async function witnessed(program?: Program, settings: Partial<RelaySettings> = {
   };
   await master.ask('MSET', 'key', 'old', 'other', 'value');
   await settle();
-  return { master, replica, peer, reader, settle, ...relayed };
+  return { master, settle, ...relayed };
 }
 
 describe.each(RELAYED_PROGRAMS)('$name', (program) => {
@@ -50,6 +60,66 @@ describe.each(RELAYED_PROGRAMS)('$name', (program) => {
       expect(await isHeld(held), name).toBe(true);
       expect(await second.send(['GET', 'other']), name).toEqual({ kind: 'reply', reply: 'value' });
     }
+  });
+
+  it('other reads, a transaction of reads and a client with a cache wait only for their own keys too', async () => {
+    const { master, replica, reader, settle, admitted, isHeld } = await witnessed(program);
+    await master.ask('SADD', 'red', 'apple');
+    await master.ask('SADD', 'round', 'apple');
+    await master.ask('GEOADD', 'shops', '13', '52', 'a');
+    await resume(replica);
+    const reads = [
+      ['SINTER red round'],
+      ['SINTERCARD 2 red round LIMIT 1'],
+      ['ZUNION 2 shops round'],
+      ['SSCAN round 0'],
+      ['MULTI', 'GET key', 'SCARD round', 'EXEC'],
+      ['CLIENT TRACKING ON NOLOOP OPTIN', 'SMEMBERS round'],
+    ];
+    const clients = await Promise.all(reads.map(() => admitted()));
+    const send = (index: number) =>
+      Promise.all((reads[index] ?? []).map((line) => clients[index]?.send(line.split(' '))));
+    await settle();
+    await master.ask('SET', 'other', 'unconfirmed');
+    expect(await reader.send(['GEOSEARCH', 'shops', 'FROMLONLAT', '13', '52', 'BYRADIUS', '1', 'km'])).toMatchObject({
+      reply: ['a'],
+    });
+    for (const index of reads.keys()) expect((await send(index)).at(-1)).toMatchObject({ kind: 'reply' });
+    await master.ask('SADD', 'round', 'ball');
+    for (const index of reads.keys()) expect(await isHeld(send(index)), `${reads[index]}`).toBe(true);
+  });
+
+  it("the server's table gives no keys for a read that may depend on more, and the right ones for any other", async () => {
+    const own = await server(program);
+    const commands = new CommandTable();
+    const reads = readCommandsIn((await own.ask('COMMAND')) as Reply);
+    commands.learn(reads);
+    const request = new Request();
+    const keysOf = (words: string[]) => request.scan(Buffer.from(encode(words)), 0) && commands.keysOf(request);
+    const uncertain = 'keys scan dbsize randomkey sort_ro eval_ro evalsha_ro fcall_ro xread xinfo xpending dump object';
+    for (const name of [...uncertain.split(' '), 'pfcount', 'getex', 'georadius', 'memory'])
+      expect(keysOf([name, '1', 'key']), name).toBeUndefined();
+    const lookups = reads.filter(({ keys }) => keys).map(({ name }) => name);
+    // Consumer groups change without a report, so a new read of streams needs a decision.
+    expect(lookups.filter((name) => name.startsWith('x')).sort()).toEqual(['xlen', 'xrange', 'xrevrange']);
+    const compared = new Set<string>();
+    for (const name of lookups) {
+      for (let count = 1; count <= 7; count++) {
+        const words = [name, ...'2 a b c d e f'.split(' ').slice(0, count)];
+        const keys = await own.ask('COMMAND', 'GETKEYS', ...words).catch(() => undefined);
+        if (keys && compared.add(name)) expect(keysOf(words), words.join(' ')).toEqual(keys);
+      }
+    }
+    expect(lookups.filter((name) => !compared.has(name))).toEqual([]);
+    expect(lookups.length).toBeGreaterThan(60);
+  });
+
+  it('with I/O threads, a read is clean only if the engine reports changes in order', async () => {
+    const engine = program.name.startsWith('valkey') ? 'valkey' : 'redis';
+    const master = await server(program, { config: ['--io-threads', '2'] });
+    const { reader, metric } = await relays(master, { engine, hasIoThreads: true });
+    for (let count = 0; count < 30; count++) await reader.send(['GET', 'key']);
+    expect(metric('relay_clean_reads_total') > 0).toBe(engine === 'redis');
   });
 
   it.each([

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { ENTRY_BYTES } from '../../../src/programs/gateway/session/outbox.js';
 import { SourceLink } from '../../../src/programs/replication/source-link.js';
 import { ask, Connection } from '../../../src/redis/connection.js';
 import { encode } from '../../../src/redis/encode.js';
@@ -25,6 +26,7 @@ import {
 
 const WITH_WAITAOF = RELAYED_PROGRAMS.filter(({ name }) => !name.startsWith('redis 7.0'));
 const MIB = 2 ** 20;
+const HELD_OK_BYTES = ENTRY_BYTES + '+OK\r\n'.length;
 const busyFor = (ms: number) => `
   local function now() local time = redis.call('TIME') return time[1] * 1e6 + time[2] end
   local stop = now() + ${ms * 1000}
@@ -46,7 +48,7 @@ describe.for(RELAYED_PROGRAMS)('the relay with $name', (program) => {
     const write = connection.send(['SET', 'key', 'new']);
     await until(async () => expect(await archive.ask('GET', 'key')).toBe('new'));
     const read = reader.send(['GET', 'key']);
-    expect(await isHeld(Promise.race([write, read]), { bytes: '+OK\r\n$3\r\nnew\r\n'.length })).toBe(true);
+    expect(await isHeld(Promise.race([write, read]), { bytes: 2 * ENTRY_BYTES })).toBe(true);
     await resume(replica);
     expect([await write, await read]).toMatchObject([{ reply: 'OK' }, { reply: 'new' }]);
   });
@@ -93,14 +95,11 @@ describe.for(orSkipped(WITH_WAITAOF, 'an engine with WAITAOF'))('the relay with 
     expect(await relayed[role].ask('INFO', 'persistence')).toContain('aof_rewrite_in_progress:0');
   });
 
-  it.for([
-    [false, 'busy'],
-    [true, 'reply'],
-  ] as const)('acknowledges a write without WAITAOF only in a rehearsal (%s)', async ([isRehearsal, kind]) => {
+  it('acknowledges no write if the server lacks WAITAOF', async () => {
     const master = await server(program, { config: ['--rename-command', 'WAITAOF', ''] });
     await replicaOf(master, PEER_A);
-    const { client } = await relayTo(master, {}, { isRehearsal });
-    expect(await client().send(['SET', 'key', '1'])).toMatchObject({ kind });
+    const { client } = await relayTo(master);
+    expect(await client().send(['SET', 'key', '1'])).toMatchObject({ kind: 'busy' });
   });
 
   it('does not wait for an fsync of the archiver or the mover', async () => {
@@ -125,8 +124,8 @@ describe('the relay', () => {
     const done = connection.send(command);
     // Both a script and a pause keep this write from succeeding promptly.
     await until(async () => expect((await ask(master.endpoint, ['SET', 'probe', '1'], 100)).kind).not.toBe('reply'));
-    // The OK for WATCH needs a confirmation, unlike a BUSY error.
-    expect(await reader.send(['WATCH', 'key'])).toMatchObject({ reply: 'OK' });
+    // The reply to RESET needs a confirmation, unlike a BUSY error.
+    expect(await reader.send(['RESET'])).toMatchObject({ reply: 'RESET' });
     expect([await done, reasons()]).toMatchObject([{ reply: 'OK' }, []]);
   });
 
@@ -200,11 +199,11 @@ describe('the relay', () => {
     const connection = await admitted();
     await stall(other);
     const inherited = connection.send(['SET', 'key', 'inherited']);
-    await until(async () => expect([await heir.ask('GET', 'key'), heldBytes()]).toEqual(['inherited', 5]));
+    await until(async () => expect([await heir.ask('GET', 'key'), heldBytes()]).toEqual(['inherited', HELD_OK_BYTES]));
     expect(await isHeld(inherited)).toBe(true);
     await heir.ask('REPLICAOF', 'NO', 'ONE');
     const lost = connection.send(['SET', 'key', 'lost']);
-    await until(() => expect(heldBytes()).toBe(10));
+    await until(() => expect(heldBytes()).toBe(2 * HELD_OK_BYTES));
     await master.end();
     expect(await isHeld(inherited, { master: heir })).toBe(true);
     await resume(other);

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
+import { emulateWaitAof } from '../../../src/cli/rehearse/wait-aof.js';
 import type { RelayAccess, RelayEvent } from '../../../src/contract/relay.js';
 import { type RelaySettings, startRelay } from '../../../src/programs/gateway/start-relay.js';
 import { Connection, type ConnectionOptions } from '../../../src/redis/connection.js';
@@ -57,6 +58,7 @@ export async function relayTo(
   const termFile = join(folder, 'term');
   const aofDir = join(String([await own.ask('CONFIG', 'GET', 'dir')].flat()[1]), 'appendonlydir');
   const events: RelayEvent[] = [];
+  if (own.program.name.startsWith('redis 7.0')) onTestFinished(emulateWaitAof());
   const relay = await startRelay(
     {
       serverSocket: own.socket,
@@ -67,7 +69,6 @@ export async function relayTo(
       aofDir,
       bufferBytes: BUFFER_BYTES,
       maxConnections: 2000,
-      isRehearsal: own.program.name.startsWith('redis 7.0'),
       ...settings,
     },
     (event) => events.push(event),

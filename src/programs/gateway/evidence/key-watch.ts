@@ -1,3 +1,4 @@
+import type { EngineKind } from '../../../contract/engine/engine.js';
 import { Connection } from '../../../redis/connection.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { isList } from '../../../redis/outcome.js';
@@ -10,26 +11,40 @@ const SETUP = [
   ['HELLO', '3', 'SETNAME', 'relay-keys'],
   ['CLIENT', 'NO-EVICT', 'ON'],
   ['CLIENT', 'TRACKING', 'ON', 'BCAST'],
+  ['CLIENT', 'GETREDIR'],
 ];
 /**
  * Tracking omits `SWAPDB`, which a script can run too. This is the cheapest command whose reply changes with each swap.
- * The entry for `CLIENT TRACKING` shows that the server keeps these statistics, and that they have not been reset.
+ * The entry for `CLIENT GETREDIR` shows that the server keeps these statistics, and that they have not been reset.
+ * Applications hardly use that command. If one does, all keys count as changed.
  */
-const SYNC = ['LATENCY', 'HISTOGRAM', 'swapdb', 'client|tracking'];
+const SYNC = ['LATENCY', 'HISTOGRAM', 'swapdb', 'client|getredir'];
 
 /**
- * Receives the changed keys through the server's support for client-side caching. The server reports them at the end of
- * each turn of its event loop, and so before its reply to a command that was sent after any reply of that turn.
+ * Returns how many commands in a row must get their replies before the server has certainly reported every earlier change.
+ *
+ * A server reports changed keys once in each turn of its event loop (`trackingBroadcastInvalidationMessages` in `beforeSleep`).
+ * - Without I/O threads, a command that is sent after any reply of a turn is read in a later turn.
+ * - With them, Redis 8 also runs commands after that report, so their changes follow the reply to a command of the next turn.
+ *   It keeps a tracking client on its main thread (`isClientMustHandledByMainThread`), and so reads a second command in a later turn.
+ * - Valkey's threads send a reply at once (`beforeNextClient`), and can read several commands in one turn. No number is certain.
  */
+export function roundTripsPerSync(engine: EngineKind, hasIoThreads: boolean): number {
+  if (!hasIoThreads) return 1;
+  return engine === 'redis' ? 2 : Infinity;
+}
+
+/** Receives the changed keys through the server's support for client-side caching. */
 export class ServerKeyWatch implements KeyWatch {
   private readonly connection: Connection;
   private statistics?: string;
   /** The server could read a second command in the same turn as the first, so only one is outstanding. */
   private isSyncing = true;
-  private waiting: ((isComplete: boolean) => void)[] = [];
+  private readonly waiting: { readonly done: (isComplete: boolean) => void; missing: number }[] = [];
 
   constructor(
     endpoint: Endpoint,
+    private readonly roundTrips: number,
     private readonly changed: (keys?: readonly string[]) => void,
   ) {
     const connection = Connection.open(endpoint, {
@@ -45,7 +60,7 @@ export class ServerKeyWatch implements KeyWatch {
   }
 
   sync(done: (isComplete: boolean) => void): void {
-    this.waiting.push(done);
+    this.waiting.push({ done, missing: this.roundTrips });
     if (!this.isSyncing) this.syncWaiting();
   }
 
@@ -61,8 +76,11 @@ export class ServerKeyWatch implements KeyWatch {
       const statistics = outcome.kind === 'reply' ? String(outcome.reply) : '';
       if (statistics !== this.statistics) this.changed();
       this.statistics = statistics;
+      const isComplete = statistics.includes('client|getredir');
+      for (const sync of waiting) sync.missing = isComplete ? sync.missing - 1 : 0;
+      this.waiting.unshift(...waiting.filter(({ missing }) => missing > 0));
       this.syncWaiting();
-      for (const done of waiting) done(statistics.includes('client|tracking'));
+      for (const { done, missing } of waiting) if (missing === 0) done(isComplete);
     });
   }
 }

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { isIP } from 'node:net';
 import { join } from 'node:path';
 import type { RelayAccess } from '../../../contract/relay.js';
 import { Connection } from '../../../redis/connection.js';
@@ -44,16 +45,13 @@ const FILE_FIELDS = new RegExp(
 /** One of the relay's own connections to the pod's server. */
 export class ServerLink implements RelayLink {
   private readonly connection: Connection;
-  private hasWaitAof = true;
   /** Whether the archiver or the mover is attached. Either can satisfy `WAIT` before a peer has processed the writes. */
   private hasTools = true;
 
-  /** @param isRehearsal see `RelaySettings` */
   constructor(
     path: string,
     private readonly access: RelayAccess,
     private readonly acks: AckRequester,
-    private readonly isRehearsal: boolean,
   ) {
     this.connection = Connection.open(localEndpoint(path, access), { setup: [['CLIENT', 'NO-EVICT', 'ON'], SET_NAME] });
     // The name is the keep-alive, because a busy server refuses the first attempt to set it.
@@ -87,12 +85,11 @@ export class ServerLink implements RelayLink {
     const limits = [String(replicas), String(RELAY_WAIT_MS)];
     const waiting = connection.send([...WAITS[command], ...limits]);
     // Sending the next step now saves a turn of the server's event loop. Its reply decides nothing.
-    if (command === 'WAIT' && expectsFsync && this.hasWaitAof && !this.hasTools)
-      void connection.send([...WAITS.WAITAOF, ...limits]);
+    if (command === 'WAIT' && expectsFsync && !this.hasTools) void connection.send([...WAITS.WAITAOF, ...limits]);
     const outcomes = Promise.all([
       waiting,
       // This WAITAOF does not block, so it describes the same replicas as INFO.
-      this.hasWaitAof ? connection.send(['WAITAOF', '0', '0', '0']) : undefined,
+      connection.send(['WAITAOF', '0', '0', '0']),
       connection.send(INFO),
     ]);
     this.acks.during(this.access, outcomes);
@@ -101,10 +98,7 @@ export class ServerLink implements RelayLink {
     );
   }
 
-  private resultOf(counts: Outcome | undefined, info: Outcome): WaitResult | Failure {
-    const isUnknown = counts?.kind === 'error' && counts.message.startsWith('ERR unknown command');
-    if (isUnknown && this.isRehearsal) this.hasWaitAof = false;
-    if (!counts || !this.hasWaitAof) return viewOf(info, this.access);
+  private resultOf(counts: Outcome, info: Outcome): WaitResult | Failure {
     if (counts.kind !== 'reply') return counts;
     const [local, replicas] = isList(counts.reply) ? counts.reply : [];
     const view = viewOf(info, this.access);
@@ -115,7 +109,7 @@ export class ServerLink implements RelayLink {
 }
 
 /** Asks another pod's relay for the state of its server. */
-export async function askPeer(peer: Address, access: () => RelayAccess): Promise<PeerReply> {
+export async function askPeer(peer: PeerAddress, access: () => RelayAccess): Promise<PeerReply> {
   let connection: Connection | undefined;
   try {
     const settings = access();
@@ -167,11 +161,21 @@ export function localEndpoint(path: string, access?: RelayAccess): Endpoint {
   return { host: path, port: 0, path, user, password, connectTimeoutMs: timeoutMs };
 }
 
-export function peerEndpoint(peer: Address, { user, password, tlsDir, timeoutMs }: RelayAccess): Endpoint {
-  const endpoint = { ...peer, user, password, connectTimeoutMs: timeoutMs };
+/** The address of a peer's relay. With TLS, `host` is a name. */
+export interface PeerAddress extends Address {
+  /** The address that the agent has saved for `host`. With it, a connection needs no DNS. */
+  readonly ip?: string;
+}
+
+export function peerEndpoint(
+  { host, port, ip = host }: PeerAddress,
+  { user, password, tlsDir, timeoutMs }: RelayAccess,
+): Endpoint {
+  const endpoint = { host: ip, port, user, password, connectTimeoutMs: timeoutMs };
   if (tlsDir === undefined) return endpoint;
   const read = (file: string) => readFileSync(join(tlsDir, file));
-  return { ...endpoint, tls: { cert: read('tls.crt'), key: read('tls.key'), ca: read('ca.crt') } };
+  const servername = isIP(host) === 0 ? host : undefined;
+  return { ...endpoint, tls: { servername, cert: read('tls.crt'), key: read('tls.key'), ca: read('ca.crt') } };
 }
 
 /** Parses only the needed fields. With the general parser, INFO takes about 7% of the relay's CPU time. */

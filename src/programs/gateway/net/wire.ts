@@ -1,4 +1,7 @@
 // The relay's sockets, and their memory budget.
+//
+// The relay keeps bytes as strings with one character for each byte, or in a buffer from `copyOf`. Any other small buffer
+// is a slice of Node's pool, and keeps a whole block of 64 KiB alive.
 
 import { writeSync } from 'node:fs';
 import type { OnReadOpts, Socket } from 'node:net';
@@ -12,8 +15,8 @@ const SMALL_READ = READ_BUFFER.subarray(0, SMALL_READ_BYTES);
 const MAX_SOCKET_BYTES = 1024 * 1024;
 /** The share of the free budget that one socket may use. Clients that do not read therefore leave some for others. */
 const FREE_SHARE = 1 / 8;
-/** The least that a queued write counts, because a small buffer keeps a whole block of Node's pool alive. */
-const QUEUED_WRITE_BYTES = 2048;
+/** The memory of a queued write, without its bytes. */
+const QUEUED_WRITE_BYTES = 512;
 const MAX_QUEUED_BYTES = 16 * 1024;
 
 /** The bytes that the buffers of all sessions may use together, not counting one small read for each socket. */
@@ -86,29 +89,30 @@ export class Wire {
     else this.socket.resume();
   }
 
-  /**
-   * Sends a part of `bytes`, which must not change afterwards. A failed write leaves the socket open, so that the peer's last
-   * error can still be read.
-   */
-  write(bytes: Buffer, start = 0, end = bytes.length): void {
+  /** Sends or copies the data. A failed write leaves the socket open, so that the peer's last error can still be read. */
+  write(data: Buffer | string): void {
     const { socket } = this;
     // The descriptor of a destroyed socket may already belong to another client.
     if (!socket.writable || this.isBroken) return;
     this.descriptor ??= descriptorOf(socket);
-    let sent = start;
+    let sent = 0;
     // Bypassing the stream saves a fifth of the relay's CPU time.
     if (this.descriptor >= 0 && this.queued === 0) {
       try {
-        sent += writeSync(this.descriptor, bytes, start, end - start);
+        sent =
+          typeof data === 'string'
+            ? writeSync(this.descriptor, data, null, 'latin1')
+            : writeSync(this.descriptor, data);
       } catch (error) {
         this.isBroken = (error as NodeJS.ErrnoException).code !== 'EAGAIN';
       }
     }
-    if (sent === end || this.isBroken) return;
-    const cost = Math.max(end - sent, QUEUED_WRITE_BYTES);
+    if (sent === data.length || this.isBroken) return;
+    // A part of a string keeps the whole string alive.
+    const cost = data.length + QUEUED_WRITE_BYTES;
     this.queued += cost;
     this.budget.used += cost;
-    socket.write(bytes.subarray(sent, end), () => {
+    socket.write(typeof data === 'string' ? data.slice(sent) : data.toString('latin1', sent), 'latin1', () => {
       this.queued -= cost;
       this.budget.used -= cost;
       this.handlers.drained();
@@ -143,8 +147,9 @@ export class Wire {
   }
 }
 
-export function copyOf(bytes: Buffer, start: number, end: number): Buffer {
-  const copy = Buffer.allocUnsafe(end - start);
-  bytes.copy(copy, 0, start, end);
+/** Returns a copy that has its own memory. */
+export function copyOf(bytes: Buffer): Buffer {
+  const copy = Buffer.allocUnsafeSlow(bytes.length);
+  copy.set(bytes);
   return copy;
 }

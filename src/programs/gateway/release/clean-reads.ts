@@ -1,7 +1,7 @@
 import type { RelayAccess } from '../../../contract/relay.js';
 import { ChangedKeys, sizeOfKeys } from './changed-keys.js';
 import type { KeyWatch, RelayHost, Witness } from './host.js';
-import { isStillInTerm } from './rules.js';
+import { afterCheck, isStillInTerm, type ReadEvidence, type Verdict } from './rules.js';
 
 const TICK_MS = 100;
 /** Reads whose check takes longer wait for a confirmation instead. */
@@ -16,8 +16,8 @@ const MAX_CHECKS = 2;
 /** The memory for the keys of one check. Further reads wait for a confirmation. */
 const MAX_CHECK_BYTES = 2 ** 20;
 
-/** @param isSafe whether the reply may be sent. If not, it needs a confirmation. */
-export type ReadCallback = (isSafe: boolean) => void;
+/** After `hold`, the reply needs a confirmation. */
+export type ReadCallback = (verdict: Extract<Verdict, 'clean-read' | 'hold'>) => void;
 
 interface Read {
   readonly keys: readonly string[];
@@ -46,13 +46,8 @@ interface Watch {
 }
 
 /**
- * Releases the reply to a read without any fsync, if a check that began after the reply shows both of these:
- *
- * 1. The read's keys are clean: a majority has confirmed every change that the server has reported for them. The reply then
- *    has no value that can be lost. The server reports all changes, including those by scripts, expiry and eviction.
- * 2. A majority of the agents is still in the master's term. No other master can then have acknowledged a write.
- *
- * Only with `maxStaleMs` may the peers' replies be older than the read.
+ * Collects the evidence for `afterCheck`, which releases the reply to a read without any fsync. The server reports all
+ * changed keys, including those of scripts, expiry and eviction, and the peers report their agents' terms.
  */
 export class CleanReads {
   private watch?: Watch;
@@ -86,13 +81,13 @@ export class CleanReads {
     if (!watch) return;
     this.watch = undefined;
     for (const connection of [watch.keys, ...watch.witnesses]) connection.close();
-    for (const { done } of [...[...watch.checks].flatMap(({ reads }) => reads), ...watch.unchecked]) done(false);
+    for (const { done } of [...[...watch.checks].flatMap(({ reads }) => reads), ...watch.unchecked]) done('hold');
   }
 
   private start(access: RelayAccess): Watch | undefined {
     const { host } = this;
     const now = host.now();
-    if (now < this.retryAt) return undefined;
+    if (now < this.retryAt || !host.reportsKeysInOrder) return undefined;
     this.retryAt = now + RETRY_MS;
     // All keys start as changed, so a read is safe only after a marker that was sent from now on. That marker's
     // confirmation also proves that the server is the master of this term.
@@ -131,24 +126,33 @@ export class CleanReads {
   private run(watch: Watch): void {
     const { host } = this;
     const check = { reads: watch.unchecked.splice(0), since: host.now() };
+    const evidence = { isReported: false, isOwnTerm: false, isWitnessed: false, isWitnessedRecently: false };
     const isRecent = () => host.now() - watch.witnessedAt < host.maxStaleMs;
-    const isOwnTerm = () => host.term() === watch.term;
-    let asksPeers = !isRecent();
-    let missing = asksPeers ? 2 : 1;
-    const step = (isProven: boolean) => {
+    let hasAsked = false;
+    const witness = () => {
+      hasAsked = true;
+      this.askPeers(watch, (isProven) => {
+        evidence.isWitnessed = isProven;
+        proceed(isProven);
+      });
+    };
+    const proceed = (hasSucceeded: boolean) => {
       if (this.watch !== watch) return;
-      if (!isProven) this.fail();
-      else if (--missing > 0) return;
-      else if (!asksPeers && !isRecent()) {
-        [asksPeers, missing] = [true, 1];
-        this.askPeers(watch, step);
-      } else this.finish(watch, check);
+      evidence.isWitnessedRecently = !hasAsked && isRecent();
+      if (!hasSucceeded) this.fail();
+      else if (evidence.isReported && (evidence.isWitnessed || evidence.isWitnessedRecently))
+        this.finish(watch, check, evidence);
+      else if (!hasAsked) witness();
     };
     watch.usedAt = check.since;
     watch.uncheckedBytes = 0;
     watch.checks.add(check);
-    watch.keys.sync((isComplete) => step(isComplete && isOwnTerm()));
-    if (asksPeers) this.askPeers(watch, step);
+    if (!isRecent()) witness();
+    watch.keys.sync((isComplete) => {
+      evidence.isReported = isComplete;
+      evidence.isOwnTerm = host.term() === watch.term;
+      proceed(isComplete && evidence.isOwnTerm);
+    });
   }
 
   /**
@@ -178,13 +182,13 @@ export class CleanReads {
     if (unasked.length > 0) this.host.after(LATE_WITNESS_MS, askOthers);
   }
 
-  private finish(watch: Watch, check: Check): void {
+  private finish(watch: Watch, check: Check, evidence: ReadEvidence): void {
     let released = 0;
     watch.checks.delete(check);
     for (const { keys, done } of check.reads) {
-      const isClean = !watch.changed.includeAny(keys);
-      if (isClean) released++;
-      done(isClean);
+      const verdict = afterCheck(evidence, watch.changed.includeAny(keys));
+      if (verdict === 'clean-read') released++;
+      done(verdict);
     }
     this.host.report.readClean(released);
     if (watch.unchecked.length > 0) this.schedule();

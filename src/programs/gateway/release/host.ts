@@ -36,7 +36,7 @@ export interface ReplicationView {
 
 /** A server's state after a wait. All fields describe the same moment. */
 export interface WaitResult extends ReplicationView {
-  /** The reply to `WAITAOF` for the link's last `publish()`. Undefined on Redis 7.0, which lacks that command. */
+  /** The reply to `WAITAOF` for the link's last `publish()`. Without it, no write is confirmed. */
   readonly fsynced?: { readonly locally: boolean; readonly replicas: number };
 }
 
@@ -139,6 +139,8 @@ export interface RelayHost {
   requestAcks(access: RelayAccess): void;
   /** Returns the term that the pod's agent is in, or undefined if the agent may have promised a later ballot. */
   term(): string | undefined;
+  /** Whether `KeyWatch.sync` can keep its promise with this server. If not, every read needs a confirmation. */
+  readonly reportsKeysInOrder: boolean;
   /** @param changed gets undefined if any key may have changed */
   watchKeys(access: RelayAccess, changed: (keys?: readonly string[]) => void): KeyWatch;
   connectWitness(peer: string): Witness;

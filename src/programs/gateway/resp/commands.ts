@@ -1,19 +1,13 @@
 import { TERM_COMMAND } from '../../../contract/relay.js';
+import { type KeySpec, keysIn, type ReadCommand } from './key-specs.js';
 import type { Request } from './request.js';
 
 /** Commands that can read or change data. A session must be admitted before it sends one. */
 const DATA_COMMANDS = {
-  /** Has no effect, and depends only on the keys that `keysOf` returns. It can run on a shared connection. */
-  lookup: [
-    'get mget getrange strlen exists ttl pttl type getbit hget hmget hgetall hexists hlen hkeys hvals hstrlen',
-    'lindex llen lrange scard sismember smismember smembers xlen xrange xrevrange',
-    'zscore zmscore zcard zcount zrank zrevrank zrange zrangebyscore zrevrange zrevrangebyscore',
-  ],
-  /** Has no effect, but is rare, or too slow to be repeated. */
-  read: [
-    'echo time dbsize keys scan hscan sscan zscan randomkey dump expiretime pexpiretime bitcount bitpos lpos',
-    'srandmember sinter sunion sdiff geopos geodist geosearch sort_ro eval_ro evalsha_ro fcall_ro xpending xinfo',
-  ],
+  /** Has no effect, and depends only on the keys that `keysOf` returns. The server's own table names these commands. */
+  lookup: [],
+  /** Has no effect, but may depend on any key. The server's table adds to these. */
+  read: ['echo time'],
   /** Never blocks and has a short reply, so it can run on a shared connection. */
   update: [
     'set setex psetex setnx mset msetnx del unlink incr decr incrby decrby append setbit pfadd publish',
@@ -24,6 +18,10 @@ const DATA_COMMANDS = {
   pop: ['lpop rpop lmpop blpop brpop blmpop spop zpopmin zpopmax zmpop bzpopmin bzpopmax bzmpop'],
   /** Counts the replicas that have the writes of its connection. */
   wait: ['wait waitaof'],
+  /** Makes the server watch keys for this connection. Its reply shows nothing about them. */
+  watch: ['watch unwatch'],
+  /** `CLIENT TRACKING`, after which the server reports changed keys. */
+  tracking: [],
   /** After this command, the server may send more or fewer replies than it gets requests. */
   opaque: ['subscribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe reset debug'],
   /** Any command that is not listed. */
@@ -70,7 +68,8 @@ const BY_ARGUMENTS: Readonly<Record<string, (request: Request) => CommandKind | 
   client: (request) => {
     const subcommand = request.text(1);
     if (/^setname$/i.test(subcommand)) return 'login';
-    if (/^(reply|tracking)$/i.test(subcommand)) return 'opaque';
+    if (/^reply$/i.test(subcommand)) return 'opaque';
+    if (/^tracking$/i.test(subcommand)) return 'tracking';
     return CLIENT_CONTROL.test(subcommand) ? 'control' : undefined;
   },
 };
@@ -80,34 +79,56 @@ interface NameNode {
   readonly next: (NameNode | undefined)[];
   kind: CommandKind;
   byArguments?: (request: Request) => CommandKind | undefined;
+  keys?: readonly KeySpec[];
 }
 
-const newNode = (): NameNode => ({ next: [], kind: 'other', byArguments: undefined });
+const newNode = (): NameNode => ({ next: [], kind: 'other', byArguments: undefined, keys: undefined });
 const letterOf = (byte: number): number => (byte >= 0x41 && byte <= 0x5a ? byte + 0x20 : byte);
-const NAMES = newNode();
 
-function nodeOf(name: string): NameNode {
-  let node = NAMES;
-  for (const letter of Buffer.from(name)) node = node.next[letter] ??= newNode();
-  return node;
-}
+/** Classifies requests. An unknown command may read and write any key, so its reply needs a confirmation. */
+export class CommandTable {
+  private readonly names = newNode();
 
-for (const [kind, lines] of Object.entries({ ...DATA_COMMANDS, ...CONTROL_COMMANDS }))
-  for (const name of lines.flatMap((line) => line.split(' '))) nodeOf(name).kind = kind as CommandKind;
-for (const [name, byArguments] of Object.entries(BY_ARGUMENTS)) nodeOf(name).byArguments = byArguments;
+  constructor() {
+    for (const [kind, lines] of Object.entries({ ...DATA_COMMANDS, ...CONTROL_COMMANDS }))
+      for (const name of lines.flatMap((line) => line.split(' '))) this.add(name).kind = kind as CommandKind;
+    for (const [name, byArguments] of Object.entries(BY_ARGUMENTS)) this.add(name).byArguments = byArguments;
+  }
 
-/** Returns the kind of a request, whose name must be complete. */
-export function kindOf(request: Request): CommandKind {
-  const { bytes, bounds } = request;
-  let node: NameNode | undefined = NAMES;
-  for (let at = bounds[0] as number; node && at < (bounds[1] as number); at++)
-    node = node.next[letterOf(bytes[at] as number)];
-  return node ? (node.byArguments?.(request) ?? node.kind) : 'other';
-}
+  /** Adds the server's reads. */
+  learn(reads: readonly ReadCommand[]): void {
+    for (const { name, keys } of reads) {
+      const node = this.add(name);
+      if (node.kind !== 'other') continue;
+      node.kind = keys ? 'lookup' : 'read';
+      node.keys = keys;
+    }
+  }
 
-/** Returns the keys of a lookup, with one character for each byte. */
-export function keysOf(request: Request): string[] {
-  return request.count > 2 && /^(mget|exists)$/i.test(request.text(0)) ? request.texts().slice(1) : [request.text(1)];
+  /** Returns the kind of a request, whose name must be complete. */
+  kindOf(request: Request): CommandKind {
+    const node = this.find(request);
+    return node ? (node.byArguments?.(request) ?? node.kind) : 'other';
+  }
+
+  /** Returns the keys of a lookup. Undefined for any other request. */
+  keysOf(request: Request): string[] | undefined {
+    const specs = this.find(request)?.keys;
+    return specs && keysIn(request, specs);
+  }
+
+  private add(name: string): NameNode {
+    let node = this.names;
+    for (const letter of Buffer.from(name)) node = node.next[letter] ??= newNode();
+    return node;
+  }
+
+  private find({ bytes, bounds }: Request): NameNode | undefined {
+    let node: NameNode | undefined = this.names;
+    for (let at = bounds[0] as number; node && at < (bounds[1] as number); at++)
+      node = node.next[letterOf(bytes[at] as number)];
+    return node;
+  }
 }
 
 export function touchesData(kind: CommandKind): boolean {
@@ -116,6 +137,11 @@ export function touchesData(kind: CommandKind): boolean {
 
 export function onlyReads(kind: CommandKind): boolean {
   return kind === 'lookup' || kind === 'read';
+}
+
+/** Whether no reply to such a command acknowledges a write, or shows data. */
+export function showsNoData(kind: CommandKind): boolean {
+  return kind === 'control' || kind === 'stateful' || kind === 'watch' || kind === 'tracking' || kind === 'multi';
 }
 
 /** Whether the relay need not know anything about a command but its end. */

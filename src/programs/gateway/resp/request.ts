@@ -8,6 +8,11 @@ export const INCOMPLETE = -1;
 /** The bytes are not a request in its usual form. Only the server can tell what they mean. */
 const IRREGULAR = -2;
 
+/** Encodes a request. The arguments and the result have one character for each byte. */
+export function requestOf(args: readonly string[]): string {
+  return `*${args.length}\r\n${args.map((arg) => `$${arg.length}\r\n${arg}\r\n`).join('')}`;
+}
+
 /**
  * Locates the arguments of one request without copying them.
  *

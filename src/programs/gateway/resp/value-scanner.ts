@@ -5,6 +5,22 @@ const SHAPES = new Uint8Array(256).fill(LINE);
 for (const [types, shape] of Object.entries({ '$=!': BULK, '*~>': LIST, '%': MAP, '|': ATTRIBUTE }))
   for (const type of Buffer.from(types)) SHAPES[type] = shape;
 
+/** Returns a whole array with each element replaced, or any other value as it is. All have one character for each byte. */
+export function mapElements(value: string, edit: (element: string, index: number) => string): string {
+  if (!value.startsWith('*')) return value;
+  const bytes = Buffer.from(value, 'latin1');
+  const scanner = new ValueScanner();
+  let start = value.indexOf('\n') + 1;
+  let edited = value.slice(0, start);
+  for (let index = 0; start < bytes.length; index++) {
+    const end = scanner.next(bytes, start, bytes.length);
+    if (end < 0) return value;
+    edited += edit(value.slice(start, end), index);
+    start = end;
+  }
+  return edited;
+}
+
 /** Finds the ends of the values in a stream of RESP2 or RESP3. It keeps no bytes, so a value can have any size. */
 export class ValueScanner {
   /** The number of values that the current top-level value still lacks, including the one whose line is being read. */

@@ -1,14 +1,12 @@
-import { encodeCommands } from '../../../redis/encode.js';
 import { TEST_AUTH } from '../../../redis/internal-users.js';
+import { requestOf } from '../resp/request.js';
 
 /** The users of the Sentinels and the agents. */
 const MEMBER_USER = /^(sentinel|agent)(:|$)/;
 
 /** What a shared connection must send to be equal to a client's own connection. */
 export interface Setup {
-  /** Equal only for equal commands. */
-  readonly key: string;
-  readonly commands: Buffer;
+  readonly commands: string;
   readonly count: number;
 }
 
@@ -36,8 +34,7 @@ export class Login {
       ['HELLO', protocol, 'SETNAME', 'relay-shared'],
       ...(database === '0' ? [] : [['SELECT', database]]),
     ];
-    const bytes = encodeCommands(commands.map((command) => command.map((text) => Buffer.from(text, 'latin1'))));
-    this.cached = { key: bytes.toString('latin1'), commands: bytes, count: commands.length };
+    this.cached = { commands: commands.map(requestOf).join(''), count: commands.length };
     return this.cached;
   }
 

@@ -4,9 +4,11 @@ import type { BufferBudget, Wire } from '../net/wire.js';
 export const UNHELD = 0;
 /** The ticket of a read until the relay has decided whether it needs a confirmation. */
 export const UNDECIDED = Number.MAX_SAFE_INTEGER;
+/** The memory of an entry without its bytes, including what `Relay` keeps for it. At worst, that is a whole batch. */
+export const ENTRY_BYTES = 640;
 
 export interface Entry {
-  readonly bytes: Buffer;
+  readonly bytes: string;
   ticket: number;
   /** The number of replies in `bytes` if all are complete and belong to commands without an effect. Otherwise 0. */
   readonly reads: number;
@@ -14,7 +16,7 @@ export interface Entry {
 
 /** The replies that one client has not been sent yet. They leave in their order, each once its ticket is released. */
 export class Outbox {
-  /** The size of the waiting replies. */
+  /** The memory of the waiting replies. */
   bytes = 0;
   private entries: Entry[] = [];
   private released = UNHELD;
@@ -39,8 +41,7 @@ export class Outbox {
     if (ticket !== UNHELD && ticket !== UNDECIDED)
       for (let at = entries.length - 1; entries[at]?.ticket === UNDECIDED; at--) (entries[at] as Entry).ticket = ticket;
     entries.push(entry);
-    this.bytes += bytes.length;
-    this.budget.used += bytes.length;
+    this.charge(bytes.length + ENTRY_BYTES);
   }
 
   /** Sends the replies with this ticket or an earlier one, in one write. */
@@ -48,11 +49,12 @@ export class Outbox {
     const { entries } = this;
     this.released = Math.max(this.released, ticket);
     let count = 0;
-    while (count < entries.length && (entries[count] as Entry).ticket <= this.released) count++;
+    let bytes = '';
+    for (let entry = entries[0]; entry && entry.ticket <= this.released; entry = entries[++count]) bytes += entry.bytes;
     if (count === 0) return;
-    const bytes = count === 1 ? (entries.shift() as Entry).bytes : Buffer.concat(entries.splice(0, count).map(bytesOf));
-    this.bytes -= bytes.length;
-    this.budget.used -= bytes.length;
+    if (count === 1) entries.shift();
+    else entries.splice(0, count);
+    this.charge(-bytes.length - count * ENTRY_BYTES);
     this.client.write(bytes);
   }
 
@@ -67,14 +69,16 @@ export class Outbox {
   }
 
   clear(): void {
-    this.budget.used -= this.bytes;
-    this.bytes = 0;
+    this.charge(-this.bytes);
     this.entries = [];
+  }
+
+  private charge(bytes: number): void {
+    this.bytes += bytes;
+    this.budget.used += bytes;
   }
 }
 
-const bytesOf = ({ bytes }: Entry): Buffer => bytes;
-
-export function errorReplies(error: string, count = 1): Buffer {
-  return Buffer.from(`-${error}\r\n`.repeat(count));
+export function errorReplies(error: string, count = 1): string {
+  return `-${error}\r\n`.repeat(count);
 }

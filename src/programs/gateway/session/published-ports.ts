@@ -8,6 +8,11 @@ export interface RelayPorts {
   readonly member: number;
 }
 
+/** Whether a whole value has the form of a reply to `INFO` or `ROLE`. */
+export function looksLikeDiscovery(value: string): boolean {
+  return /^([$=]\d+\r\n(txt:)?# \w+\r\n|\*3\r\n\$6\r\nmaster\r\n:|\*5\r\n\$5\r\nslave\r\n)/.test(value);
+}
+
 /**
  * Replaces the ports in a reply to `INFO` or `ROLE`, so that a client that discovers servers reaches their relays.
  * @param replicaPort the port to give for the replicas

@@ -1,7 +1,6 @@
-import { encodeCommands } from '../../../redis/encode.js';
 import type { BufferBudget } from '../net/wire.js';
-import { type CommandKind, isOrdinary, keysOf, kindOf, touchesData } from '../resp/commands.js';
-import { INCOMPLETE, Request } from '../resp/request.js';
+import { type CommandKind, type CommandTable, isOrdinary, showsNoData, touchesData } from '../resp/commands.js';
+import { INCOMPLETE, Request, requestOf } from '../resp/request.js';
 import { ValueScanner } from '../resp/value-scanner.js';
 import { type RelayPorts, withPublishedPorts } from './published-ports.js';
 import { isRefusal, type ReplyEditor, type ReplyReceiver, ReplyTracker } from './reply-tracker.js';
@@ -14,14 +13,15 @@ const LARGE_REPLY_BYTES = 4096;
 /** Further requests for the term go to the server, whose replies are subject to backpressure. */
 const MAX_TERM_REQUEST_BYTES = 128;
 
-const ROLE = encodeCommands([['ROLE']]);
+const ROLE = requestOf(['ROLE']);
 const MASTER_OFFSET = /^\*3\r\n\$6\r\nmaster\r\n:(\d+)\r\n/;
 
 /** Each scan is finished before the next one starts, so all sessions use one object. */
 const request = new Request();
 
 export interface RouterServices {
-  readonly shared: SharedConnections;
+  readonly commands: CommandTable;
+  readonly shared: Pick<SharedConnections, 'send'>;
   readonly ports: RelayPorts;
   readonly budget: BufferBudget;
   /**
@@ -40,11 +40,12 @@ export interface RouterSession {
   readonly isAdmitted: boolean;
   /** Whether the client has not read its earlier replies. */
   readonly isBlocked: boolean;
-  requestAdmission(): void;
+  /** Called if `route()` stops at a command that touches data. */
+  needsAdmission(): void;
   /** Ends the admission, unless replies are held. */
   leave(): void;
   /** Sends bytes on the client's own server connection. */
-  send(bytes: Buffer, start: number, end: number): void;
+  send(data: Buffer | string): void;
   readonly deliver: ReplyReceiver;
   /** Reports the master's offset just after the write whose reply was delivered last. */
   noteWrite(offset: number): void;
@@ -63,7 +64,7 @@ export interface RouterSession {
 export class Router implements Sharer {
   readonly replies: ReplyTracker;
   /** The command that is on a shared connection. */
-  private sharedRequest?: Buffer;
+  private sharedRequest?: string;
   /** The keys of that command. Undefined unless it is a lookup. */
   private sharedKeys?: string[];
   /** The number of commands that must use the client's own connection before another one is shared. */
@@ -101,11 +102,10 @@ export class Router implements Sharer {
   }
 
   /**
-   * Sends as many requests as possible, and returns the number of bytes that it has taken.
+   * Sends as many requests as possible, and returns the number of bytes that it has taken. It keeps no reference to them.
    * @param maxBuffered the size from which an incomplete request is forwarded in parts
    */
   route(bytes: Buffer, maxBuffered: number): number {
-    const { session, replies } = this;
     if (this.isWaiting) {
       this.ownCommands = Math.max(this.ownCommands, OWN_AFTER_PIPELINE);
       return 0;
@@ -114,8 +114,7 @@ export class Router implements Sharer {
       typeof this.counting === 'number' ? this.sendCountedWait(bytes, this.counting) : this.replyWithTerms(bytes);
     let at = start;
     while (at < bytes.length) {
-      if (session.isAdmitted && !replies.isTracking) at = bytes.length;
-      else if (this.largeRequest) at = this.skipLargeRequest(this.largeRequest, bytes, at);
+      if (this.largeRequest) at = this.skipLargeRequest(this.largeRequest, bytes, at);
       else {
         const end = request.scan(bytes, at);
         const kind = this.forwardableKind(end, maxBuffered);
@@ -126,19 +125,24 @@ export class Router implements Sharer {
         else this.largeRequest = new ValueScanner();
       }
     }
-    if (at > start) this.sendOwn(bytes, start, at);
+    if (at > start) this.sendOwn(at - start === bytes.length ? bytes : bytes.subarray(start, at));
     return at;
   }
 
-  sharedReply(reply: Buffer | undefined): void {
+  sharedReply(reply: string | undefined): void {
+    // The client's own connection may be in the middle of a push.
+    if (this.replies.isInsideValue) {
+      this.replies.afterValue = () => this.sharedReply(reply);
+      return;
+    }
     const { session, sharedKeys: keys } = this;
-    const sent = this.sharedRequest as Buffer;
+    const sent = this.sharedRequest as string;
     this.sharedRequest = undefined;
     if (!reply || reply.length > LARGE_REPLY_BYTES) this.ownCommands = OWN_AFTER_LARGE_REPLY;
-    if (reply) session.deliver(reply, !isRefusal(reply, 0, reply.length), keys ? 1 : 0, keys);
+    if (reply) session.deliver(reply, !isRefusal(reply), keys ? 1 : 0, keys);
     else if (keys) {
       this.replies.expectLookup(keys);
-      session.send(sent, 0, sent.length);
+      session.send(sent);
     } else session.abort();
     session.resume();
   }
@@ -147,15 +151,12 @@ export class Router implements Sharer {
    * Sends requests on the client's own connection. A pop is followed by a hidden `ROLE`, whose offset arrives with the pop's
    * reply. If the server crashes before the next marker, that offset can still prove that the new master has the pop.
    */
-  private sendOwn(bytes: Buffer, start: number, end: number): void {
+  private sendOwn(bytes: Buffer): void {
     const { session, replies } = this;
-    const wantsOffset = this.endsWithPop && !this.isRoleDenied && !replies.mayQueue;
+    const wantsOffset = this.endsWithPop && !this.isRoleDenied && replies.hasRoom && !replies.mayQueue;
     this.endsWithPop = false;
     if (wantsOffset) replies.expect('discovery', undefined, this.takeOffset);
-    if (wantsOffset && replies.isTracking) {
-      const withRole = Buffer.concat([bytes.subarray(start, end), ROLE]);
-      session.send(withRole, 0, withRole.length);
-    } else session.send(bytes, start, end);
+    session.send(wantsOffset ? bytes.toString('latin1') + ROLE : bytes);
   }
 
   private readonly takeOffset: ReplyEditor = (reply) => {
@@ -172,11 +173,11 @@ export class Router implements Sharer {
     let at = 0;
     for (
       let end = request.scan(bytes, 0);
-      end >= 0 && end <= MAX_TERM_REQUEST_BYTES && kindOf(request) === 'term';
+      end >= 0 && end <= MAX_TERM_REQUEST_BYTES && this.services.commands.kindOf(request) === 'term';
       end = request.scan(bytes, at)
     ) {
       at = end;
-      session.deliver(Buffer.from(`+${this.services.term() ?? ''}\r\n`), false, 0);
+      session.deliver(`+${this.services.term() ?? ''}\r\n`, false, 0);
     }
     return at;
   }
@@ -184,10 +185,11 @@ export class Router implements Sharer {
   /** Returns the kind of the scanned request, or undefined if it must wait. */
   private forwardableKind(end: number, maxBuffered: number): CommandKind | undefined {
     if (end === INCOMPLETE && request.minSize <= maxBuffered) return undefined;
-    const kind = end >= 0 ? kindOf(request) : kindOfFragment(end);
+    const { commands } = this.services;
+    const kind = end >= 0 ? commands.kindOf(request) : kindOfFragment(commands, end);
     if (this.session.isAdmitted) return kind === 'wait' && this.startsCounting() ? undefined : kind;
     if (!touchesData(kind)) return kind;
-    this.session.requestAdmission();
+    this.session.needsAdmission();
     return undefined;
   }
 
@@ -204,11 +206,13 @@ export class Router implements Sharer {
     if (!replies.isIdle || !replies.hasSucceeded || request.isInline || bytes.length > MAX_SHARED_REQUEST_BYTES)
       return false;
     const { setup } = replies.login;
-    const outcome = setup && this.services.shared.send(this, setup, kind, bytes);
+    if (!setup) return false;
+    const text = bytes.toString('latin1');
+    const outcome = this.services.shared.send(this, setup, kind, text);
     if (outcome === 'denied') replies.login.makeUnique();
     if (outcome !== 'sent') return false;
-    this.sharedRequest = bytes;
-    this.sharedKeys = kind === 'lookup' ? keysOf(request) : undefined;
+    this.sharedRequest = text;
+    this.sharedKeys = kind === 'lookup' ? this.services.commands.keysOf(request) : undefined;
     if (kind === 'update') this.replicasOfUpdates = 0;
     return true;
   }
@@ -217,7 +221,7 @@ export class Router implements Sharer {
   private startsCounting(): boolean {
     this.replies.login.makeUnique();
     if (/^waitaof$/i.test(request.text(0)) && request.text(1) !== '0') this.services.needsServerFsync();
-    if (this.replicasOfUpdates === Infinity || this.replies.mayQueue) return false;
+    if (this.replicasOfUpdates === Infinity || !this.replies.isTracking || this.replies.mayQueue) return false;
     const startedAt = performance.now();
     this.counting = new AbortController();
     void this.services.countReplicas(request.texts(), this.counting.signal).then((replicas) => {
@@ -234,10 +238,9 @@ export class Router implements Sharer {
     const args = request.texts();
     const timeout = args.pop() as string;
     const rest = /^[1-9]\d{0,9}$/.test(timeout) ? `${Math.max(1, Math.round(Number(timeout) - spentMs))}` : timeout;
-    const wait = encodeCommands([[...args, rest].map((text) => Buffer.from(text, 'latin1'))]);
     this.counting = undefined;
     this.expect('wait');
-    this.session.send(wait, 0, wait.length);
+    this.session.send(requestOf([...args, rest]));
     return end;
   }
 
@@ -246,7 +249,8 @@ export class Router implements Sharer {
     if (this.ownCommands > 0) this.ownCommands--;
     this.endsWithPop = kind === 'pop';
     if (kind === 'feed' && replies.isIdle) this.session.leave();
-    if (kind === 'lookup') replies.expectLookup(keysOf(request));
+    const keys = kind === 'lookup' ? this.services.commands.keysOf(request) : undefined;
+    if (keys) replies.expectLookup(keys);
     else replies.expect(kind, kind === 'login' ? request.texts() : undefined, this.editorOf(kind));
   }
 
@@ -261,15 +265,18 @@ export class Router implements Sharer {
 }
 
 /** Returns the kind of a request that is irregular, or too large to be buffered. */
-function kindOfFragment(result: number): CommandKind {
-  return result === INCOMPLETE && request.count > 0 && isOrdinary(kindOf(request)) ? 'other' : 'opaque';
+function kindOfFragment(commands: CommandTable, result: number): CommandKind {
+  return result === INCOMPLETE && request.count > 0 && isOrdinary(commands.kindOf(request)) ? 'other' : 'opaque';
 }
 
-/** Whether these bytes may have any request but a lookup. */
-export function mayWrite(bytes: Buffer): boolean {
+/** Whether these requests are likely to need a confirmation. It affects only speed. */
+export function mayWrite(commands: CommandTable, bytes: Buffer): boolean {
   for (let at = 0; at < bytes.length;) {
+    const isFirst = at === 0;
     at = request.scan(bytes, at);
-    if (at < 0 || kindOf(request) !== 'lookup') return true;
+    if (at < 0) return true;
+    const kind = commands.kindOf(request);
+    if (kind === 'exec' ? isFirst : kind !== 'lookup' && !showsNoData(kind)) return true;
   }
   return false;
 }

@@ -1,8 +1,8 @@
-import { connect } from 'node:net';
 import { EVIDENCE_WINDOW_MS, type HostConnections } from '../../../contract/evidence.js';
 import { copyOf, SMALL_READ_BYTES, type SocketOpener, Wire } from '../net/wire.js';
 import type { RelayPort, RelaySession } from '../release/host.js';
 import type { Relay } from '../release/relay.js';
+import { onArrival, type Verdict } from '../release/rules.js';
 import { type Entry, errorReplies, Outbox, UNDECIDED, UNHELD } from './outbox.js';
 import { countRequests, mayWrite, Router, type RouterServices, type RouterSession } from './router.js';
 
@@ -17,9 +17,8 @@ const REDIAL_MS = 10;
 const NOTHING = Buffer.alloc(0);
 
 export interface SessionServices extends RouterServices {
-  readonly relay: Relay;
-  /** The path of the server's Unix socket. */
-  readonly path: string;
+  readonly relay: Pick<Relay, 'accept' | 'submit' | 'check' | 'hold' | 'noteWrite' | 'ended'>;
+  readonly openServer: SocketOpener;
   /** Called once for a client that has not logged in for 10 s. It may need no login. */
   loginOverdue(session: Session): void;
   /** Called if a client is disconnected because it does not read. */
@@ -35,7 +34,8 @@ export interface SessionServices extends RouterServices {
  * reply that may depend on data.
  */
 export class Session implements RelaySession, RouterSession {
-  private admission: 'none' | 'requested' | 'granted' = 'none';
+  /** It is `needed` only while `forward` runs. */
+  private admission: 'none' | 'needed' | 'requested' | 'granted' = 'none';
   private readonly client: Wire;
   private server: Wire;
   private readonly outbox: Outbox;
@@ -88,14 +88,8 @@ export class Session implements RelaySession, RouterSession {
     return { host, connections: 1, idle: Number(isQuiet && this.router.replies.isIdle) };
   }
 
-  requestAdmission(): void {
-    if (this.admission !== 'none') return;
-    this.admission = 'requested';
-    this.services.relay.accept({
-      port: this.port,
-      admit: () => (this.isClosed ? undefined : this),
-      refuse: (error) => (error ? this.refuse(error) : void this.close()),
-    });
+  needsAdmission(): void {
+    this.admission = 'needed';
   }
 
   start(): void {
@@ -153,7 +147,7 @@ export class Session implements RelaySession, RouterSession {
     if (++this.ticks === LOGIN_TICKS && !this.hasLoggedIn && !this.isClosed) this.services.loginOverdue(this);
     // The relay does not read from the server for a client that does not read, so only a write shows that the server has
     // closed the connection.
-    if (client.queued > 0 && !server.socket.connecting) server.write(NOTHING);
+    if (client.queued > 0 && !server.socket.connecting) server.write('');
     const isLingering = this.isClosed || (client.queued > 0 && (server.isBroken || this.repliesEnded));
     this.lingeredTicks = isLingering ? this.lingeredTicks + 1 : 0;
     if (this.lingeredTicks < LINGER_TICKS) return;
@@ -162,16 +156,16 @@ export class Session implements RelaySession, RouterSession {
     client.reset();
   }
 
-  send(bytes: Buffer, start: number, end: number): void {
-    this.server.write(bytes, start, end);
+  send(data: Buffer | string): void {
+    this.server.write(data);
   }
 
-  deliver = (bytes: Buffer, hasData: boolean, reads: number, keys?: readonly string[]): void => {
+  deliver = (bytes: string, hasData: boolean, reads: number, keys?: readonly string[]): void => {
     if (this.isClosed) return;
     const { relay } = this.services;
     const entry: Entry = { bytes, ticket: UNHELD, reads };
-    if (hasData && this.isAdmitted) {
-      const isChecked = keys && relay.check(this, keys, (isSafe) => this.decide(entry, isSafe));
+    if (onArrival(this.isAdmitted, hasData) === 'hold') {
+      const isChecked = keys && relay.check(this, keys, (verdict) => this.decide(entry, verdict));
       entry.ticket = isChecked ? UNDECIDED : relay.hold(this, this.release);
     }
     this.outbox.add(entry);
@@ -191,8 +185,8 @@ export class Session implements RelaySession, RouterSession {
   }
 
   private dial(): Wire {
-    const { budget, path } = this.services;
-    const server = new Wire(budget, (onread) => connect({ path, allowHalfOpen: true, onread }), {
+    const { budget, openServer } = this.services;
+    const server = new Wire(budget, openServer, {
       data: (bytes, length) => {
         this.router.replies.receive(bytes, length);
         this.settle();
@@ -217,8 +211,12 @@ export class Session implements RelaySession, RouterSession {
     if (this.isClosed) return;
     this.lastRequestTick = this.ticks;
     const { unread } = this;
-    this.setUnread(unread.length > 0 ? Buffer.concat([unread, bytes.subarray(0, length)]) : copyOf(bytes, 0, length));
+    const received = bytes.subarray(0, length);
+    // Most requests are forwarded at once, and need no copy.
+    const borrowed = unread.length > 0 ? Buffer.concat([unread, received]) : received;
+    this.setUnread(borrowed);
     this.resume();
+    if (this.unread === borrowed) this.unread = copyOf(borrowed);
   }
 
   private setUnread(bytes: Buffer): void {
@@ -249,16 +247,26 @@ export class Session implements RelaySession, RouterSession {
       const taken = this.router.route(unread, this.maxUnread);
       if (this.requestsEnded) this.router.cancel();
       if (taken > 0 && !this.isClosed)
-        this.setUnread(taken === unread.length ? NOTHING : copyOf(unread, taken, unread.length));
+        this.setUnread(taken === unread.length ? NOTHING : copyOf(unread.subarray(taken)));
+      if (this.admission === 'needed') this.requestAdmission();
     }
     this.settle();
   };
 
-  private readonly mayWrite = (): boolean => mayWrite(this.unread);
+  private readonly mayWrite = (): boolean => mayWrite(this.services.commands, this.unread);
 
-  private decide(entry: Entry, isSafe: boolean): void {
+  private requestAdmission(): void {
+    this.admission = 'requested';
+    this.services.relay.accept({
+      port: this.port,
+      admit: () => (this.isClosed ? undefined : this),
+      refuse: (error) => (error ? this.refuse(error) : void this.close()),
+    });
+  }
+
+  private decide(entry: Entry, verdict: Verdict): void {
     if (this.isClosed) return;
-    if (isSafe) {
+    if (verdict === 'clean-read') {
       entry.ticket = UNHELD;
       this.release(UNHELD);
     } else if (entry.ticket === UNDECIDED) entry.ticket = this.services.relay.hold(this, this.release);
@@ -285,7 +293,7 @@ export class Session implements RelaySession, RouterSession {
       outbox.add({ bytes: errorReplies(this.refusal, countRequests(unread)), ticket: UNHELD, reads: 0 });
       this.close();
     } else if (this.repliesEnded) {
-      if (outbox.isEmpty && !router.isWaiting) this.close();
+      if (outbox.isEmpty && (!router.isWaiting || router.replies.isInsideValue)) this.close();
     } else if (this.requestsEnded && (!isStalled || (unread.length === 0 && !router.isWaiting))) {
       if (server.socket.writable) server.socket.end();
     }

@@ -5,7 +5,7 @@
 // which the server has accepted the same `Setup`.
 
 import { connect } from 'node:net';
-import { type BufferBudget, copyOf, Wire } from '../net/wire.js';
+import { type BufferBudget, Wire } from '../net/wire.js';
 import { ValueScanner } from '../resp/value-scanner.js';
 import type { Setup } from './login.js';
 
@@ -22,7 +22,7 @@ const MINUS = 0x2d;
 /** A session that has one command on a shared connection. */
 export interface Sharer {
   /** @param reply undefined if it was too large, or the connection has closed */
-  sharedReply(reply: Buffer | undefined): void;
+  sharedReply(reply: string | undefined): void;
 }
 
 /** The connections for one setup, and for either lookups or updates. A write pause therefore blocks no lookup. */
@@ -47,11 +47,11 @@ export class SharedConnections {
   ) {}
 
   /** Sends a request if a suitable connection is ready. `denied` means that the server no longer accepts the setup. */
-  send(sharer: Sharer, setup: Setup, kind: 'lookup' | 'update', request: Buffer): 'sent' | 'busy' | 'denied' {
-    let group = this.groups[kind].get(setup.key);
+  send(sharer: Sharer, setup: Setup, kind: 'lookup' | 'update', request: string): 'sent' | 'busy' | 'denied' {
+    let group = this.groups[kind].get(setup.commands);
     if (!group) {
       group = { connections: [], demand: 0, lastSharer: undefined, isDenied: false };
-      this.groups[kind].set(setup.key, group);
+      this.groups[kind].set(setup.commands, group);
     }
     for (const connection of group.connections) {
       if (!connection.send(sharer, request)) continue;
@@ -98,14 +98,13 @@ class SharedConnection {
   private setupReplies: number;
   private isDenied = false;
   private wasUsed = true;
-  private unsent: Buffer[] = [];
+  private unsent = '';
   /** The senders of the unanswered requests, and the sizes of those requests. */
   private readonly sharers: Sharer[] = [];
   private readonly sizes: number[] = [];
   private unansweredBytes = 0;
-  /** The parts of the current reply. Undefined if it is being discarded. */
-  private parts?: Buffer[] = [];
-  private replyBytes = 0;
+  /** The start of the current reply. Undefined if it is being discarded. */
+  private reply?: string = '';
 
   constructor(
     path: string,
@@ -128,13 +127,14 @@ class SharedConnection {
   }
 
   /** Returns false if the connection cannot take the request now. */
-  send(sharer: Sharer, request: Buffer): boolean {
+  send(sharer: Sharer, request: string): boolean {
     if (!this.isReady || this.unansweredBytes + request.length > MAX_UNANSWERED_BYTES) return false;
     this.wasUsed = true;
     this.sharers.push(sharer);
     this.sizes.push(request.length);
     this.unansweredBytes += request.length;
-    if (this.unsent.push(request) === 1) setImmediate(this.flush);
+    if (this.unsent === '') setImmediate(this.flush);
+    this.unsent += request;
     return true;
   }
 
@@ -144,8 +144,8 @@ class SharedConnection {
   }
 
   private readonly flush = (): void => {
-    this.wire.write(Buffer.concat(this.unsent));
-    this.unsent = [];
+    this.wire.write(this.unsent);
+    this.unsent = '';
   };
 
   private receive(bytes: Buffer, length: number): void {
@@ -172,17 +172,15 @@ class SharedConnection {
   }
 
   private collect(bytes: Buffer, start: number, end: number): void {
-    this.replyBytes += end - start;
+    const { reply } = this;
     const limit = Math.max(MAX_SHARED_REQUEST_BYTES * 2, Math.min(MAX_REPLY_BYTES, this.budget.allowance));
-    if (this.replyBytes > limit) this.parts = undefined;
-    this.parts?.push(copyOf(bytes, start, end));
+    const fits = reply !== undefined && reply.length + end - start <= limit;
+    this.reply = fits ? reply + bytes.toString('latin1', start, end) : undefined;
   }
 
   private finishReply(): void {
-    const { parts } = this;
-    const reply = parts?.length === 1 ? parts.pop() : parts && Buffer.concat(parts.splice(0));
-    this.parts ??= [];
-    this.replyBytes = 0;
+    const { reply } = this;
+    this.reply = '';
     this.unansweredBytes -= this.sizes.shift() as number;
     this.sharers.shift()?.sharedReply(reply);
   }

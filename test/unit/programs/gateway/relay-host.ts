@@ -64,6 +64,7 @@ export class ScriptedHost implements RelayHost {
   ackRequests = 0;
   ownTerm?: string = 'term';
   maxStaleMs = 0;
+  reportsKeysInOrder = true;
   /** Reports changed keys to the relay. */
   changed: (keys?: readonly string[]) => void = () => {};
   readonly syncs: ((isComplete: boolean) => void)[] = [];
@@ -118,8 +119,8 @@ export class ScriptedHost implements RelayHost {
 
   /** Passes the reply to a read of one key to the relay. */
   read(name: string, key: string): this {
-    const done = (isSafe: boolean) => this.events.push(`${key} ${isSafe ? 'clean' : 'held'}`);
-    if (!this.relay.check(this.sessions.get(name) as RelaySession, [key], done)) done(false);
+    const done = (verdict: string) => this.events.push(`${key} ${verdict === 'clean-read' ? 'clean' : 'held'}`);
+    if (!this.relay.check(this.sessions.get(name) as RelaySession, [key], done)) done('hold');
     return this.advance();
   }
 

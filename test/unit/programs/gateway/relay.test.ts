@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { PeerReply, RelaySession, WaitResult } from '../../../../src/programs/gateway/release/host.js';
-import { nextWait } from '../../../../src/programs/gateway/release/rules.js';
 import type { Failure } from '../../../../src/redis/outcome.js';
 import { ScriptedHost } from './relay-host.js';
 
+const fsynced = (replicas: number, locally = true) => ({ locally, replicas });
 const replica = (host: string, offset: number, port = 6379) => ({ host, port, state: 'online', offset });
 
 /** Returns a master at `offset`. By default, one of its replicas has acknowledged the marker after that offset. */
 function master(offset = 100, acknowledged = offset + 1): WaitResult {
   const replicas = [replica('two', 1), replica('one', acknowledged), replica('foreign', 9999, 0)];
-  return { role: 'master', replicationId: 'old', offset, linkUp: false, replicas };
+  return { role: 'master', replicationId: 'old', offset, linkUp: false, replicas, fsynced: fsynced(1) };
 }
 
 /** Returns a new master that had this much of the old master's stream when it was promoted. */
@@ -48,33 +48,6 @@ function crashed(): ScriptedHost {
   return host;
 }
 
-const AHEAD = replica('one', 101);
-const fsynced = (replicas: number, locally = true) => ({ locally, replicas });
-
-it.each<[string, WaitResult['replicas'], WaitResult['fsynced'], string | undefined]>([
-  ['a peer has it on disk', [AHEAD], fsynced(1), undefined],
-  ['the engine lacks WAITAOF', [AHEAD], undefined, undefined],
-  ['a peer has the write, but not the marker', [replica('one', 100)], fsynced(1), 'WAIT 1'],
-  ['the peer is in a full sync', [{ ...AHEAD, state: 'wait_bgsave' }], fsynced(1), 'WAIT 1'],
-  ['only a foreign server has it', [replica('foreign', 101)], fsynced(1), 'WAIT 2'],
-  ["only an archiver at a peer's address has it", [replica('one', 101, 0)], fsynced(1), 'WAIT 2'],
-  ['no peer has it on disk', [AHEAD], fsynced(0), 'WAITAOF 1'],
-  ['the fsync may be that of a foreign server', [AHEAD, replica('foreign', 101)], fsynced(1), 'WAITAOF 2'],
-])('the next wait for a write if %s', (_, replicas, fsynced, expected) => {
-  const next = nextWait({ ...master(), replicas, fsynced }, new ScriptedHost().access(), 100, true, true);
-  expect(Array.isArray(next) ? next.join(' ') : next).toBe(expected);
-});
-
-it.each([true, false])("a write waits for the relay's fsync if the master reports its own as %s", (locally) => {
-  const result = { ...master(), replicas: [AHEAD], fsynced: fsynced(1, locally) };
-  expect(nextWait(result, new ScriptedHost().access(), 100, true, false)).toBe('flush');
-});
-
-it('five servers need a second peer', () => {
-  const access = { peers: ['one', 'two', 'three', 'four'], required: 2, timeoutMs: 1000 };
-  expect(nextWait({ ...master(), replicas: [AHEAD] }, access, 100, false, false)).toEqual(['WAIT', 2]);
-});
-
 describe('a confirmation', () => {
   it('serves all replies of one turn, once a peer has the marker', () => {
     const host = serving().hold('a', 'b');
@@ -106,14 +79,16 @@ describe('a confirmation', () => {
   });
 
   it.each([BUSY, SILENT])('is repeated if the server is $kind, while new clients may connect', (failure) => {
-    const host = serving().hold('a').accept('c').reply(failure, { count: 1 }).reply(master());
+    const host = serving().hold('a').advance(250).accept('c');
+    expect(host.takeEvents()).toBe('');
+    host.reply(failure, { count: 1 }).reply(master());
     expect(host.takeEvents()).toBe('c admitted');
     expect(host.outstanding()).toEqual(['']);
     expect(host.advance(10).reply(master()).takeEvents()).toBe('a released');
   });
 
   it("shares one batch and one timer, so a new client does not delay a reply's marker", () => {
-    const host = serving().hold('a').hold('b').hold('a').accept('c');
+    const host = serving().hold('a').advance(250).hold('b').hold('a').accept('c');
     expect(host.reply(master(), SPARE).outstanding()).toEqual([CONFIRMATION, 'INFO, PUBLISH']);
     expect(host.timers).toHaveLength(1);
   });
@@ -128,9 +103,11 @@ describe('a confirmation', () => {
   });
 
   it('is repeated on a new link if the master closes the first, while new clients are refused', () => {
-    const host = serving().hold('a').accept('c');
+    const host = serving().hold('a');
     host.links[0]?.close();
-    expect(host.reply(DISCONNECTED).advance(10).reply(master(), SPARE).takeEvents()).toBe('c refused, a released');
+    expect(host.accept('c').reply(DISCONNECTED).advance(10).reply(master(), SPARE).takeEvents()).toBe(
+      'c refused, a released',
+    );
     expect(host.closures).toEqual(['1 server-unavailable: disconnected']);
   });
 
@@ -150,7 +127,7 @@ describe('a confirmation', () => {
     ['both peers are down', 'down', 'down', 30_000],
     ['one peer is down, and the other is silent', 'down', 'silent', 30_000],
   ])('is given up if %s', (_, one, other, limitMs) => {
-    const host = serving().hold('a').accept('c').advance(250).replyAsPeer(one).replyAsPeer(other);
+    const host = serving().hold('a').advance(250).accept('c').replyAsPeer(one).replyAsPeer(other);
     expect(host.advance(limitMs - 251).takeEvents()).toBe('');
     expect(host.peerRequests).toHaveLength(2);
     expect(host.advance(1).takeEvents()).toBe('a closed, b closed, c gets NOREPLICAS');
@@ -164,8 +141,8 @@ describe('a confirmation', () => {
 
   it('without connected replicas refuses reads, admits clients, and keeps the reply to a write', () => {
     const alone = { ...master(), replicas: [] };
-    const host = serving().accept('reader').reply(master()).hold('a').reply(alone).hold('reader').accept('c');
-    expect(host.reply(alone, SPARE).advance(749).takeEvents()).toBe('reader admitted');
+    const host = serving().accept('reader').hold('a').reply(alone).hold('reader');
+    expect(host.reply(alone, SPARE).advance(749).accept('c').takeEvents()).toBe('reader admitted');
     expect(host.advance(500).takeEvents()).toBe('reader gets NOREPLICAS, c admitted');
     expect(host.reply(master()).reply(master(), SPARE).takeEvents()).toBe('a released');
   });
@@ -230,7 +207,7 @@ describe('after a confirmation from disk', () => {
 
   it('the same file version proves nothing in the next tenure', () => {
     const next = { ...inMemory, replicationId: 'new' };
-    const host = serving(onDisk).accept('c').reply(next).reply(next, SPARE).reply(next, SPARE);
+    const host = serving(onDisk).hold('a').reply(next).accept('c').reply(next, SPARE).reply(next, SPARE);
     expect(host.outstanding()).toEqual(['closed', 'WAITAOF 1']);
   });
 });
@@ -333,11 +310,16 @@ describe('a read', () => {
     ["the pod's agent has left the term", (host) => Object.assign(host, { ownTerm: undefined }).witness('term').sync()],
     ['the sync fails', (host) => host.witness('term').sync(false)],
     ['the peers are silent', (host) => host.sync().advance(350)],
-    ['the tenure ends', (host) => host.accept('c').reply(REPLICA)],
+    ['the tenure ends', (host) => host.hold('b').reply(REPLICA)],
   ])('is held if %s, and so is the next one', (_, fail) => {
     const host = watching().read('a', 'key');
     fail(host);
     expect(host.read('a', 'next').sync().witness('term', 'term').takeEvents()).toMatch(/^key held, .*next held$/);
+  });
+
+  it('is held, and starts no check, if the server may report changes late', () => {
+    const host = Object.assign(serving(), { reportsKeysInOrder: false });
+    expect([host.read('a', 'key').takeEvents(), host.syncs]).toEqual(['key held', []]);
   });
 
   it('is held on a replica, and during a drain', () => {
@@ -350,6 +332,40 @@ describe('a read', () => {
     expect(host.sync().takeEvents()).toBe('key clean');
     expect(host.read('a', 'late').advance(1).sync().takeEvents()).toBe('');
     expect(host.witness(...host.witnessRequests.map(() => 'term')).takeEvents()).toBe('late clean');
+  });
+});
+
+describe('a new client', () => {
+  it('is admitted at once by a working master, even while replies are held', () => {
+    const host = serving().accept('c');
+    expect([host.takeEvents(), host.outstanding()]).toEqual(['c admitted', ['']]);
+    expect(host.hold('a').accept('d').hold('d').takeEvents()).toBe('d admitted');
+  });
+
+  it.each<[string, () => ScriptedHost]>([
+    ['no majority has confirmed the master yet', () => new ScriptedHost().accept('a').reply(master())],
+    ['the master has stalled', () => serving().hold('a').advance(250)],
+    ['a switchover has begun', () => serving().drain()],
+    ['the server is a replica', () => serving(REPLICA)],
+  ])('waits if %s', (_, prepare) => {
+    expect(prepare().accept('c', 'read').takeEvents()).not.toContain('c admitted');
+  });
+
+  it('does not overtake a client that has waited', () => {
+    const host = new ScriptedHost().accept('a').reply(master()).accept('b').reply(master()).accept('c');
+    expect(host.takeEvents()).toBe('a admitted, b admitted, c admitted');
+  });
+
+  it.each([
+    ['a later marker has shown', true],
+    ['nothing has shown', false],
+  ])("inherits by the offset of its pop only if %s that it reached the tenure's server", (_, isVerified) => {
+    const host = serving().accept('c');
+    if (isVerified) host.hold('a').reply(master());
+    host.hold('c').relay.noteWrite(host.sessions.get('c') as RelaySession, 150);
+    expect(host.reply(DOWN).advance(25).replyAsPeer(newMaster(150)).takeEvents().includes('c released')).toBe(
+      isVerified,
+    );
   });
 });
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { kindOf } from '../../../../src/programs/gateway/resp/commands.js';
+import { CommandTable } from '../../../../src/programs/gateway/resp/commands.js';
 import { INCOMPLETE, Request } from '../../../../src/programs/gateway/resp/request.js';
 import { ValueScanner } from '../../../../src/programs/gateway/resp/value-scanner.js';
 import { encode } from '../../../../src/redis/encode.js';
@@ -47,6 +47,7 @@ it.each(['*0\r\n', '*-1\r\n', '*1\r\n$01\r\na\r\n', '*1\r\n$1\r\nabc', '*1\rx', 
 
 it.each([
   ['gEt key', 'lookup'],
+  ['SCAN 0', 'read'],
   ['GETDEL key', 'other'],
   ['GE key', 'other'],
   ['SET key get', 'update'],
@@ -60,7 +61,11 @@ it.each([
   ['FUNCTION FLUSH', 'other'],
   ['CLIENT REPLY OFF', 'opaque'],
   ['CLIENT NO-TOUCH ON', 'stateful'],
-])('%s has the kind %s', (words, kind) => expect(kindOf(scan(encode(words.split(' '))).request)).toBe(kind));
+])('%s has the kind %s', (words, kind) => {
+  const commands = new CommandTable();
+  commands.learn([{ name: 'get', keys: [{ first: 1, last: 1, step: 1 }] }, { name: 'scan' }]);
+  expect(commands.kindOf(scan(encode(words.split(' '))).request)).toBe(kind);
+});
 
 const { value } = fc.letrec<{ value: string }>((tie) => ({
   value: fc.oneof(
