@@ -71,6 +71,7 @@ add(local.rehearseCommand, () => import('./rehearse/run.js'));
 program.commandsGroup('Maintenance:');
 add(operations.switchoverCommand, () => import('./switchover/run.js'));
 add(operations.resizeCommand, () => import('./resize/run.js'));
+add(operations.rotateCommand, () => import('./rotate/run.js'));
 add(operations.revokeCommand, () => import('./revoke/run.js'));
 add(operations.pruneCommand, () => import('./prune/run.js'));
 

@@ -80,6 +80,8 @@ export const EVENTS = [
   'temp-files-removed',
   'user-password-changed',
   'user-password-ignored',
+  'user-rules-rejected',
+  'users-changed',
   'waiting',
 ] as const;
 

@@ -3,6 +3,7 @@ import type { Policy } from './policy.js';
 import type { IncarnationStatus } from './receiving.js';
 import type { ElectedData } from './recovery.js';
 import type { SwitchoverResult } from './switchover.js';
+import type { UsersStatus } from './users.js';
 import type { WorkloadStatus } from './workload.js';
 
 export const AGENT_STATUS_VERSION = 1;
@@ -46,6 +47,8 @@ export interface AgentStatus {
   readonly transition?: string;
   /** The rotation state of each password, keyed by the password's owner. */
   readonly passwords?: Readonly<Record<string, PasswordStatus>>;
+  /** The state of the applications' ACL users. Undefined while the agent starts. */
+  readonly users?: UsersStatus;
 }
 
 export interface ReplicaLag {

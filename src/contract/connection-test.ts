@@ -18,6 +18,10 @@ export const CONNECTION_TEST_TIMEOUT_MS = 2500;
 export interface PasswordTest {
   /** The users that can log in with the password. Empty if every login was refused with `WRONGPASS`. */
   readonly acceptedFor: readonly string[];
+  /** The SHA-256 hashes of the current passwords of the applications' users whose older password this is. */
+  readonly successors: readonly string[];
+  /** Whether an application's connection that has logged in with the password may still be open. */
+  readonly mayHaveConnections: boolean;
   /** Whether the pod's mounted Secret has the password, or the pod itself still logs in with it. */
   readonly isCurrent: boolean;
   /** Whether the pod accepts two passwords for any user. */

@@ -97,6 +97,8 @@ export function objectNames(topology: string) {
     serviceAccount: `${topology}-servers`,
     /** The ConfigMap with the configuration files and scripts. */
     config: (hash: string) => `${topology}-config-${hash}`,
+    /** The ConfigMap with the applications' ACL users. */
+    users: `${topology}-acl-users`,
     /** Prefix of the ConfigMaps that hold the agent's program. */
     agent: `${topology}-agent`,
     /** Prefix of the ConfigMaps that hold the gateway's program. */
@@ -115,6 +117,8 @@ export function objectNames(topology: string) {
      * that an application would choose.
      */
     externalSecret: `${topology}-redis-sentinel-auth`,
+    /** The objects that write the users' own Secrets. */
+    userSecrets: `${topology}-user-secrets`,
     /** The default name of an existing Secret with the TLS certificate. */
     tls: `${topology}-tls`,
     /** The cert-manager Certificate and its Secret. The name differs from `tls`, which an Ingress often uses too. */

@@ -19,7 +19,10 @@ export const SENTINEL_PASSWORD_FILE = `${SENTINEL_AUTH_DIR}/password`;
 /** The mount point of the Secret with the TLS certificate, key and CA. */
 export const TLS_DIR = '/etc/redis-sentinel/tls';
 
-/** The directory with the passwords of the ACL users, in one file per user. */
+/** The directory with the list of the applications' ACL users, and all keys of the topology's Secret. */
+export const ACL_DIR = '/etc/redis-sentinel/acl';
+
+/** The directory with the passwords that are in other Secrets than the topology's, in one file per user. */
 export const USERS_DIR = '/etc/redis-sentinel/users';
 
 /**

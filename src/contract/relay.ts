@@ -67,3 +67,13 @@ export interface RelayEvent extends LogEvent {
   readonly event: 'connections-closed' | 'fsync-failed';
   readonly reason?: CloseReason;
 }
+
+/** The gateway's path to which the agent posts a list of `RevokedLogin`. The relay closes their connections. */
+export const REVOKE_PATH = '/revoke';
+
+export interface RevokedLogin {
+  /** The name of the ACL user. */
+  readonly name: string;
+  /** The SHA-256 hash of the password, in hexadecimal. */
+  readonly hash: string;
+}

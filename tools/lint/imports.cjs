@@ -126,6 +126,7 @@ const CLI_ORDER = [
   'resize',
   'restore',
   'revoke',
+  'rotate',
   'switchover',
   'synth',
   'validate',

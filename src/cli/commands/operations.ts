@@ -129,22 +129,38 @@ export const resizeCommand = topologyCommand('resize', {
   .option('--dry-run', 'print the planned changes, and check that the API server accepts the PVC changes')
   .addOption(YES);
 
-export const revokeCommand = topologyCommand('revoke', {
-  summary: 'Finishes a password rotation, and checks that the old password is refused',
-  usage: 'FILE|NAME --password-file FILE [--yes] [-n NAMESPACE] [--context CONTEXT]',
+const FORCE_REVOCATION = 'revoke the old password even if a running application may still need it';
+const PASSWORD_TIMEOUT = 'how long to wait for the pods at each step; default: 10m';
+
+export const rotateCommand = topologyCommand('rotate', {
+  summary: 'Rotates a password, and restarts its applications',
+  usage: 'FILE|NAME [--user USER] [--yes] [-n NAMESPACE] [--context CONTEXT]',
   notes: [
-    'Change the Secret first. The command waits until every pod has the new password. It then evicts the pods that accept the old password, one at a time and the master last, which also closes their connections. It succeeds only if every server and Sentinel then refuses the old password for every user.',
-    'No manifest changes, so Argo CD and Flux have nothing to undo. If the command is interrupted, run it again.',
-    'Uses your kubectl (or KUBECTL). You need permission to list pods and StatefulSets, and to create pods/exec and pods/eviction.',
+    'The command waits until every server and Sentinel accepts the new password. It then updates the Secret and its copies, and restarts the Deployments, StatefulSets and DaemonSets that read them. It revokes the old password once no pod has it. No server restarts.',
+    'Both passwords work until the last step. If the command is interrupted, run it again, and it continues.',
+    'Uses your kubectl (or KUBECTL). You need permission to create pods/exec, to list pods and Secrets in all namespaces, and to update the Secrets and workloads of the applications.',
+  ],
+  examples: [{ command: 'rotate production --user data -n redis', meaning: "rotate one team's password" }],
+})
+  .option('--user <USER>', 'the ACL user; required if there are several')
+  .option('--force', FORCE_REVOCATION)
+  .option('--timeout <DURATION>', PASSWORD_TIMEOUT, parseDuration)
+  .addOption(YES);
+
+export const revokeCommand = topologyCommand('revoke', {
+  summary: 'Revokes a replaced password, and checks that it is refused',
+  usage: 'FILE|NAME --password-file FILE [--restart] [--yes] [-n NAMESPACE] [--context CONTEXT]',
+  notes: [
+    'Change the Secret first. The command waits until every pod has the new password. It fails if an application still mounts the old password, or started with it. Otherwise, it closes the connections with the old password, and succeeds once every server and Sentinel refuses it.',
+    'Only for the internal password, it evicts the pods, one at a time and the master last. No manifest changes, so Argo CD and Flux have nothing to undo. If the command is interrupted, run it again.',
+    'Uses your kubectl (or KUBECTL). You need permission to create pods/exec and pods/eviction, and to list pods and Secrets in every namespace that the NetworkPolicy admits.',
   ],
   examples: [{ command: 'revoke production --password-file old-password', meaning: 'the last step of a rotation' }],
 })
   .requiredOption('--password-file <FILE>', 'the file with the old password, or /dev/stdin')
-  .option(
-    '--timeout <DURATION>',
-    'how long to wait for the new password, and for each pod; default: 10m',
-    parseDuration,
-  )
+  .option('--restart', 'first update the copies of the Secret, and restart the workloads that have the old password')
+  .option('--force', FORCE_REVOCATION)
+  .option('--timeout <DURATION>', PASSWORD_TIMEOUT, parseDuration)
   .addOption(YES);
 
 export const pruneCommand = clusterCommand('prune', {

@@ -1,9 +1,10 @@
 import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
 import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import { VOLUMES } from '../../constructs/kube/container.js';
-import { INSTANCE, topologyOf } from '../../contract/names.js';
+import { INSTANCE } from '../../contract/names.js';
 import { RELAY_READ_PORT } from '../../contract/ports.js';
-import { containersOf, podSpecsIn, variableOf } from '../shared/kubernetes.js';
+import { USER_LIST_KEY, type UserList } from '../../contract/users.js';
+import { containersOf, variableOf } from '../shared/kubernetes.js';
 import { type DiffRule, type DiffSides, ifBoth, type RuleFinding } from './finding.js';
 import { type TopologyManifest, textOf } from './topology-manifest.js';
 
@@ -56,9 +57,20 @@ export const CLIENTS: readonly DiffRule[] = [
   {
     area: 'clients',
     field: 'users.acl default',
-    read: (topology) => String(topology.configuration('users.acl').some((line) => line.startsWith('user default off'))),
+    read: (topology) => String(isDefaultDisabled(topology)),
     describe: (isOff) =>
       isOff === 'true' ? 'The default user is disabled. Clients need a user name' : 'The default user is enabled',
+  },
+  {
+    area: 'clients',
+    field: `ConfigMap ${USER_LIST_KEY}`,
+    read: (topology) => textOf(userListOf(topology)?.users),
+    describe: (_, __, { before, after }) => {
+      const [old = [], now = []] = [before, after].map((side) => userListOf(side)?.users);
+      const changed = now.filter(({ name, rules }) => old.some((one) => one.name === name && one.rules !== rules));
+      if (changed.length === 0) return undefined;
+      return `The permissions of ${changed.map(({ name }) => name).join(', ')} change within two minutes, on open connections too`;
+    },
   },
   {
     area: 'clients',
@@ -173,42 +185,44 @@ function passwordMove(readers: string, to: string, from: string): RuleFinding {
 
 function userChange({ before, after }: DiffSides): string | RuleFinding {
   const [old, now] = [usersOf(before), usersOf(after)];
-  const known = now.filter((name) =>
-    before.configuration('users.acl').some((line) => line.startsWith(`user ${name} `)),
-  );
-  if (old.length === 0) {
-    const message = `Applications log in as ${now.join(', ')} instead of the default user`;
-    if (known.length > 0)
-      return withNewUsers(
-        message,
-        now.filter((name) => !known.includes(name)),
-        after,
-      );
-    const advice = 'To avoid that, first apply the users with `defaultUser: used`. See docs/day-2.md#turn-on-acl-users';
-    return {
-      message,
-      overlap: { outcome: 'outage', message: "These logins fail until the master's pod is replaced", advice },
-    };
-  }
   if (now.length === 0) return `Applications log in as the default user instead of ${old.join(', ')}`;
   const removed = old.filter((name) => !now.includes(name));
   const added = now.filter((name) => !old.includes(name));
-  const message = [
+  const sentences = [
+    ...(old.length === 0 ? [`Applications log in as ${now.join(', ')} instead of the default user`] : []),
     ...(removed.length > 0 ? [`Applications can no longer log in as ${removed.join(', ')}`] : []),
-    ...(added.length > 0 ? [`Applications can log in as ${added.join(', ')}`] : []),
+    ...(added.length > 0 && old.length > 0 ? [`Applications can log in as ${added.join(', ')}`] : []),
     ...(old.length === 1 && now.length > 1
       ? ['The client ConfigMap loses REDIS_USERNAME, so applications that read it must set that variable themselves']
       : []),
-  ].join('. ');
-  return withNewUsers(message || 'The passwords of the ACL users come from different Secrets or keys', added, after);
+  ];
+  const message = sentences.join('. ') || 'The passwords of the ACL users come from different Secrets or keys';
+  const needsNewPods = ({ name, passwordKey }: UserList['users'][number]) =>
+    added.includes(name) && (passwordKey === undefined || !userListOf(before));
+  const late = (userListOf(after)?.users ?? []).filter(needsNewPods).map(({ name }) => name);
+  const waitsForUser = after.find('Role', after.names.userSecrets) !== undefined;
+  if (late.length === 0 && (waitsForUser || added.length === 0)) return message;
+  if (late.length === 0) {
+    const advice =
+      'Give a new user to its application in a later commit, because it can take two minutes to reach the servers';
+    return { message, advice };
+  }
+  const advice = `Give ${late.join(', ')} to applications in a later commit, because the old pods refuse that login`;
+  if (old.length > 0 || !isDefaultDisabled(after) || userListOf(before)) return { message, overlap: { advice } };
+  const steps = 'To avoid that, first upgrade the topology without users';
+  return { message, overlap: { outcome: 'outage', message: 'Logins fail until all pods are replaced', advice: steps } };
 }
 
-function withNewUsers(message: string, added: readonly string[], after: TopologyManifest): string | RuleFinding {
-  if (added.length === 0) return message;
-  const advice = 'Give a new user to its application in a later commit, because the old pods refuse that user';
-  const early = boundUsersOf(after).find((name) => added.includes(name));
-  if (early === undefined) return { message, overlap: { advice } };
-  return { message, overlap: { outcome: 'outage', message: `A workload is already bound to ${early}`, advice } };
+function userListOf(topology: TopologyManifest): UserList | undefined {
+  return JSON.parse(topology.configuration(USER_LIST_KEY).join('') || 'null') ?? undefined;
+}
+
+function isDefaultDisabled(topology: TopologyManifest): boolean {
+  const list = userListOf(topology);
+  // A running topology from an earlier release has no such list.
+  return list
+    ? list.defaultUser !== 'open'
+    : topology.configuration('users.acl').some((line) => line.startsWith('user default off'));
 }
 
 function relayChange({ isDurable }: TopologyManifest): RuleFinding {
@@ -225,11 +239,4 @@ function relayChange({ isDurable }: TopologyManifest): RuleFinding {
 function usersOf(topology: TopologyManifest): string[] {
   const users: { name: string }[] = JSON.parse(topology.clientVariable('REDIS_USERS_JSON') ?? '[]');
   return users.map(({ name }) => name);
-}
-
-/** Returns the users that `bind()` has given to the application workloads in the same manifests. */
-function boundUsersOf({ objects }: TopologyManifest): string[] {
-  return podSpecsIn(objects.filter(({ metadata }) => topologyOf(metadata.labels) === undefined))
-    .flatMap(containersOf)
-    .flatMap(({ env = [] }) => env.flatMap(({ name, value = '' }) => (name.endsWith('_USERNAME') ? value : [])));
 }

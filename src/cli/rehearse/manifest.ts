@@ -1,6 +1,7 @@
 import type { Container, PodSpec, ServiceSpec, Volume } from 'kubernetes-types/core/v1.js';
 import { EXPORTER, VOLUMES } from '../../constructs/kube/container.js';
 import { type Component, POD_NAME_LABEL, selector } from '../../contract/names.js';
+import { USER_LIST_KEY, type UserList } from '../../contract/users.js';
 import {
   configMapsIn,
   containersOf,
@@ -76,9 +77,14 @@ export class RehearsedManifest {
     return this.configurationFile(SERVER_CONFIGURATION);
   }
 
+  /** The applications' ACL users. Undefined in the manifest of an older release. */
+  get userList(): UserList | undefined {
+    return JSON.parse(this.configurationFile(USER_LIST_KEY) || 'null') ?? undefined;
+  }
+
   /** Whether ACL users have replaced the default user. */
   get isDefaultUserDisabled(): boolean {
-    return /^user default off/m.test(this.configurationFile('users.acl'));
+    return (this.userList?.defaultUser ?? 'open') !== 'open';
   }
 
   private configurationFile(file: string): string {

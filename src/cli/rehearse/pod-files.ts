@@ -1,9 +1,8 @@
-import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ConfigMapProjection, Container as ContainerSpec, KeyToPath, Volume } from 'kubernetes-types/core/v1.js';
 import { VOLUMES } from '../../constructs/kube/container.js';
 import { OWNER_KEY } from '../../contract/names.js';
-import { configMapsIn } from '../shared/kubernetes.js';
 import type { Modules } from './binaries.js';
 import { contentOf, type IssuedCertificate } from './certificates.js';
 import { type PodPlan, type RehearsedManifest, SERVER_CONFIGURATION, secretsIn } from './manifest.js';
@@ -18,6 +17,8 @@ export interface SecretValue {
   readonly changed: Map<string, string>;
   /** The certificate to use if the manifest does not contain the TLS Secret. */
   certificate?: IssuedCertificate;
+  /** The most recently applied manifest. Its Secrets and users reach running pods too. @default - each pod's own */
+  applied?: RehearsedManifest;
 }
 
 /**
@@ -52,14 +53,17 @@ export class PodFiles {
     }
   }
 
-  /** Updates the mounted Secret files, as the kubelet does after a Secret changes. Each file is replaced atomically. */
+  /** Updates the mounted Secrets and users, as the kubelet does after they change. Each file is replaced atomically. */
   refreshSecret(): void {
     for (const volume of this.plan.spec.volumes ?? []) {
-      for (const [file, content] of secretsIn(volume).length > 0 ? this.filesOf(volume) : []) {
-        const path = join(this.path(volume.name), file);
-        writeFileSync(`${path}.new`, content, { mode: 0o444 });
-        renameSync(`${path}.new`, path);
+      if (secretsIn(volume).length === 0 && volume.name !== VOLUMES.acl) continue;
+      const folder = this.path(volume.name);
+      const files = this.filesOf(volume);
+      for (const [file, content] of files) {
+        writeFileSync(join(folder, '.draft'), content, { mode: 0o444 });
+        renameSync(join(folder, '.draft'), join(folder, file));
       }
+      for (const file of readdirSync(folder)) if (!files.some(([name]) => name === file)) rmSync(join(folder, file));
     }
   }
 
@@ -81,23 +85,27 @@ export class PodFiles {
     return (text) => text.replace(pattern, (path) => mounts.get(path) ?? path);
   }
 
+  private get newest(): RehearsedManifest {
+    return this.secret.applied ?? this.manifest;
+  }
+
   private path(volume: string): string {
     return join(this.folder, volume);
   }
 
   private filesOf(volume: Volume): MountedFile[] {
     if (volume.emptyDir) return [];
-    const configMaps = configMapsIn(volume);
-    if (configMaps.length > 0) return configMaps.flatMap((source) => this.configFiles(volume.name, source));
+    if (volume.configMap) return this.configFiles(volume.name, volume.configMap);
     if (volume.secret && volume.name === VOLUMES.tls) return this.certificateFiles(volume.secret);
     if (volume.secret) {
       const { secretName = '', items, optional } = volume.secret;
       return this.secretFiles(secretName, items, optional);
     }
     if (volume.projected) {
-      return (volume.projected.sources ?? []).flatMap(({ secret }) =>
-        secret ? this.secretFiles(secret.name ?? '', secret.items, secret.optional) : [],
-      );
+      return (volume.projected.sources ?? []).flatMap(({ configMap, secret }) => [
+        ...(configMap ? this.configFiles(volume.name, configMap) : []),
+        ...(secret ? this.secretFiles(secret.name ?? '', secret.items, secret.optional) : []),
+      ]);
     }
     throw new Error(
       `volume '${volume.name}' of pod '${this.plan.name}' has a type that a rehearsal does not support. Use ` +
@@ -106,7 +114,7 @@ export class PodFiles {
   }
 
   private configFiles(volume: string, { name = '', items }: ConfigMapProjection): MountedFile[] {
-    const content = this.manifest.content('ConfigMap', name);
+    const content = (volume === VOLUMES.acl ? this.newest : this.manifest).content('ConfigMap', name);
     if (!content) throw new Error(`volume '${volume}' refers to ConfigMap '${name}', which is not in the manifest`);
     return select(content, items, `ConfigMap '${name}'`).map(([file, text]) => [
       file,
@@ -124,11 +132,14 @@ export class PodFiles {
   }
 
   private secretFiles(name: string, items: KeyToPath[] | undefined, optional?: boolean): MountedFile[] {
-    const keys = items?.map(({ key }) => key) ?? ['password'];
+    const { userList } = this.newest;
+    const passwordKeys = [userList, ...(userList?.users ?? [])].flatMap((one) => one?.passwordKey ?? []);
+    const keys = items?.map(({ key }) => key) ?? ['password', ...passwordKeys];
     const { passwordSeed, changed } = this.secret;
     const generated = Object.fromEntries(keys.map((key) => [key, `${passwordSeed}.${name}.${key}`]));
     // The Job that marks a generated Secret does not run locally.
-    const original = { [OWNER_KEY]: this.manifest.topology, ...(this.manifest.content('Secret', name) ?? generated) };
+    const content = this.newest.content('Secret', name) ?? this.manifest.content('Secret', name) ?? generated;
+    const original = { [OWNER_KEY]: this.manifest.topology, ...content };
     const now = Object.fromEntries(
       Object.entries(original).map(([key, value]) => [
         key,
@@ -147,7 +158,7 @@ function select(
 ) {
   if (!items) return Object.entries(content);
   return items.flatMap(({ key, path }): MountedFile[] => {
-    const value = content[key];
+    const value = Object.hasOwn(content, key) ? content[key] : undefined;
     if (value === undefined && !optional) throw new Error(`${from} has no key '${key}'`);
     return value === undefined ? [] : [[path, value]];
   });

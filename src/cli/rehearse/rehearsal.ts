@@ -191,10 +191,11 @@ export class Rehearsal {
 
   /**
    * Replaces the manifest with a new version that has the same pods. The verification Job uses the new manifest
-   * immediately. Each pod uses it only after `replacePod`.
+   * immediately. Each pod uses it only after `replacePod`, except for the Secrets and users (see `refreshSecret`).
    */
   apply(objects: readonly KubeObject[]): void {
     this.applied = new RehearsedManifest(objects);
+    this.secret.applied = this.applied;
     this.provideCertificate();
     this.verification = this.applied.verification && this.podOf(this.applied.verification);
   }

@@ -44,6 +44,7 @@ import {
 import { sharedNodeFindings } from './shared-nodes.js';
 import { incarnationOf, isReceiving, receivingFindings, siteFindings, siteOf, transferFindings } from './transfer.js';
 import { stageFindings, updateFindings, withRollout } from './update-findings.js';
+import { userFindings } from './user-findings.js';
 
 /** Computes the result of `status` (health, table rows and problems) from the observed state. It does no I/O. */
 export function evaluate(observation: Observation): Evaluation {
@@ -116,6 +117,7 @@ export function evaluate(observation: Observation): Evaluation {
     ...trustFindings(agents, podOf),
     ...stageFindings(observation),
     ...(objects ? updateFindings(objects) : []),
+    ...userFindings(observation),
     ...passwordFindings(passwords),
     ...rotationFindings(topology, target, pods),
     ...sharedNodeFindings(observation),

@@ -234,7 +234,7 @@ export function rotationFindings(topology: string, target: KubectlProps, pods: r
     {
       kind: 'warning',
       message: `A password rotation is not finished on ${rotating.map(({ name }) => name).join(', ')}, so the old password still works.`,
-      fix: `When all applications use the new password, run ${revoke}`,
+      fix: `If rotate was interrupted, run it again. Otherwise, when all applications use the new password, run ${revoke}`,
     },
   ];
 }

@@ -1,6 +1,7 @@
 import { ApiObject, type ApiObjectMetadataDefinition, resolve } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
-import { clientLabels } from '../../contract/names.js';
+import { clientLabels, OWNER_KEY } from '../../contract/names.js';
+import { userSecretName } from '../../contract/users.js';
 import type { PartProps } from '../kube/objects.js';
 import type { EnvVar } from '../kube/pod.js';
 import { type NameOrResource, nameOf } from '../kube/reference.js';
@@ -24,9 +25,8 @@ export interface BindOptions {
    */
   readonly prefix?: string;
   /**
-   * The user from `auth.users` that the application logs in as. Required if there are several users. During the
-   * stage `defaultUser: used`, the application still logs in as the default user.
-   * @default - the only user
+   * The user from `auth.users` that the application logs in as. Required if there are several users.
+   * @default - the only user. With `defaultUser: used`, the default user
    */
   readonly user?: string;
   /**
@@ -36,14 +36,15 @@ export interface BindOptions {
    */
   readonly passwordInEnvironment?: boolean;
   /**
-   * The Secret to read the password from: a copy of the topology's Secret in the application's namespace.
+   * The Secret to read the password from: a copy of the user's Secret `<name>.user.<user>` in the application's
+   * namespace. Without users, it is a copy of the topology's Secret.
    * @default - the topology's Secret, which only pods in the topology's namespace can mount
    */
   readonly secret?: NameOrResource;
   /**
-   * The Secret to read the CA certificates from: a copy of the topology's TLS Secret in the application's namespace.
-   * Only used with TLS.
-   * @default - the topology's Secret
+   * The Secret to read the CA certificates from, in the key that has them in the topology's TLS Secret. Only used with
+   * TLS. Never copy that whole Secret, because it also has the servers' private key.
+   * @default - the topology's TLS Secret. For a user in another namespace, `secret`
    */
   readonly caSecret?: NameOrResource;
   /**
@@ -123,6 +124,8 @@ export class ClientAccess {
     private readonly sidecar: Sidecar,
     private readonly part: PartProps,
     private readonly network: Network,
+    /** Whether a Job gives each user a Secret of its own, and whether this app deploys that Job. */
+    private readonly userSecrets: 'none' | 'own' | 'imported',
   ) {}
 
   /** Adds the sidecar's ConfigMap to the topology, unless the topology already has it. */
@@ -144,7 +147,7 @@ export class ClientAccess {
     if (ApiObject.isApiObject(target)) {
       this.bind(ImportedWorkload.of(target), options);
     } else if (isWorkload(target)) {
-      this.assertSameNamespace(target, options);
+      options = this.withCopies(target, options);
       const container = containerOf(target, options.container);
       this.checkPrefix(container, options);
       for (const [key, value] of Object.entries(clientLabels(this.facts.topology))) {
@@ -221,9 +224,23 @@ export class ClientAccess {
       // The URL comes last, because it refers to the password's variable.
       ...(options.sidecar ? [sidecarUrl(this.facts, options)] : []),
     ];
+    this.awaitUser(container, options);
     for (const { name, ...value } of env) container.env.addVariable(name, value);
     boundPrefixes.set(container, new Map(boundPrefixes.get(container)).set(options.prefix ?? 'REDIS', this));
     return env;
+  }
+
+  /**
+   * Makes the kubelet hold back a new pod until its user can log in. The Job creates the user's Secret only then, so the
+   * old pods of a workload keep running if it is bound in the same apply that adds the user.
+   */
+  private awaitUser(container: BindableContainer, options: BindOptions): void {
+    const { topology } = this.facts;
+    const user = userOf(this.facts, options.user);
+    if (!user || this.userSecrets !== 'own' || options.secret !== undefined) return;
+    const secret = { secretName: userSecretName(topology, user.name), items: [{ key: OWNER_KEY, path: 'topology' }] };
+    const volume = this.volumeOf({ name: `redis-sentinel-${topology}-user`, secret });
+    container.mount(`/etc/redis-sentinel/${topology}.user`, volume, { readOnly: true });
   }
 
   /**
@@ -259,17 +276,22 @@ export class ClientAccess {
     ];
   }
 
-  private assertSameNamespace(workload: BindableWorkload, options: BindOptions): void {
+  /** Completes the options of a workload in another namespace, and throws if they lack a Secret that it needs. */
+  private withCopies(workload: BindableWorkload, options: BindOptions): BindOptions {
     const theirs = workload.metadata.namespace;
-    const { namespace: ours, password, sentinelPassword, tls } = this.facts;
-    if (ours === undefined || theirs === undefined || ours === theirs) return;
-    const own = userOf(this.facts, options.user)?.password ?? password ?? sentinelPassword;
-    const secret = options.secret ? undefined : own;
-    const ca = options.caSecret ? undefined : tls?.ca;
-    const missing = secret ?? ca;
-    if (!missing) return;
+    const { topology, namespace: ours, password, sentinelPassword, tls } = this.facts;
+    if (ours === undefined || theirs === undefined || ours === theirs) return options;
+    const user = userOf(this.facts, options.user);
+    const userSecret = user && this.userSecrets !== 'none' ? userSecretName(topology, user.name) : undefined;
+    const { secret, caSecret = userSecret && secret } = options;
+    const own = secret ? undefined : (user?.password ?? password ?? sentinelPassword);
+    const missing = own ?? (caSecret ? undefined : tls?.ca);
+    if (!missing) return { ...options, caSecret };
+    const fix = userSecret
+      ? `Copy the Secret '${userSecret}', which has only this user's password${tls ? ' and the CA' : ''}, to '${theirs}'`
+      : `Create a Secret in '${theirs}' with only the key '${missing.key}' of that Secret`;
     throw new Error(
-      `'bind' must be given a '${secret ? 'secret' : 'caSecret'}', because '${workload.node.path}' is in the namespace '${theirs}' and the Secret '${missing.name}' is in '${ours}'. Copy the Secret to '${theirs}', and pass the name of the copy. Also allow that namespace with Network.clients({ namespaces: ['${theirs}'] }). A pod can only mount Secrets of its own namespace.`,
+      `'bind' must be given a '${own ? 'secret' : 'caSecret'}', because '${workload.node.path}' is in the namespace '${theirs}' and the Secret '${userSecret ?? missing.name}' is in '${ours}'. ${fix}, and pass its name. Also allow that namespace with Network.clients({ namespaces: ['${theirs}'] }).`,
     );
   }
 }

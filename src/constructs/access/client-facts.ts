@@ -45,9 +45,8 @@ export interface ClientFacts {
    */
   readonly users?: readonly ClientUser[];
   /**
-   * The ACL users that applications must not log in as yet, because servers without them may still be running. Set
-   * instead of `users` during the stage `defaultUser: used`.
-   * @default - no users are being rolled out
+   * The ACL users that an application gets only if it names one. Set instead of `users` with `defaultUser: used`.
+   * @default - there are no such users
    */
   readonly pendingUsers?: readonly ClientUser[];
   /**
@@ -97,12 +96,11 @@ export interface ClientSecret {
 
 /**
  * Returns the named user. Without a name, returns the only user. Returns undefined if clients log in as the default
- * user. The name of a pending user is validated too, so that the next stage needs no other change.
+ * user.
  * @throws Error if the name is unknown, or if it is omitted and there are several users.
  */
 export function userOf({ topology, users, pendingUsers }: ClientFacts, name?: string): ClientUser | undefined {
-  const user = selectUser(topology, users ?? pendingUsers ?? [], name);
-  return pendingUsers ? undefined : user;
+  return pendingUsers && name === undefined ? undefined : selectUser(topology, users ?? pendingUsers ?? [], name);
 }
 
 function selectUser(topology: string, users: readonly ClientUser[], name: string | undefined): ClientUser | undefined {
@@ -138,7 +136,7 @@ export function clientEnvironment(facts: ClientFacts, prefix = 'REDIS', user?: s
       });
   };
   add(password, '', `${prefix}_PASSWORD_FILE`);
-  const other = hasSeparateSentinelSecret({ servers: password, sentinels: sentinelPassword });
+  const other = !chosen && hasSeparateSentinelSecret({ servers: password, sentinels: sentinelPassword });
   if (other) add(sentinelPassword, '-sentinel', `${prefix}_SENTINEL_PASSWORD_FILE`);
   add(tls?.ca, '-tls', `${prefix}_CA_FILE`, true);
   const variables: Record<string, string> = {

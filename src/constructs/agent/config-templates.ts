@@ -38,7 +38,7 @@ export function redisTemplate({ auth, tls, isDurable }: TemplateFacts, settings:
     ],
     [
       requirepassLine(auth),
-      "# The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.",
+      "# The users in users.acl and users.json, with hashes of their passwords. 'default' has no administrative commands.",
       '<acl-users>',
       'masteruser <replication-user>',
       'masterauth <replication-password>',
@@ -94,8 +94,7 @@ export function sentinelTemplate({ masterName, quorum, tls }: TemplateFacts, set
   );
 }
 
-function requirepassLine({ servers, isClosed }: AuthFacts): string {
-  if (isClosed) return "# There is no requirepass, because the users in 'auth.users' replace the default user.";
+function requirepassLine({ servers }: AuthFacts): string {
   return servers ? 'requirepass <password>' : "# There is no requirepass, because 'auth' turns this password off.";
 }
 

@@ -168,6 +168,6 @@ function authVolumes({ servers, sentinels }: AuthFacts) {
     'internalAuth' as const,
     ...(servers ? (['auth'] as const) : []),
     ...(sentinels === 'own' ? (['sentinelAuth'] as const) : []),
-    ...(['users', 'kept'] as const),
+    ...(['acl', 'users', 'kept'] as const),
   ];
 }

@@ -1,5 +1,6 @@
 import { Duration, type Size, SizeRoundingBehavior } from 'cdk8s';
 import {
+  ACL_DIR,
   CONFIG_DIR,
   DATA_DIR,
   INTERNAL_PASSWORD_FILE,
@@ -67,8 +68,6 @@ export interface AuthFacts {
   readonly servers: boolean;
   /** Whether the Sentinels have the servers' password, their own, or none. */
   readonly sentinels: 'same' | 'own' | 'none';
-  /** Whether the `default` user is disabled. @default false */
-  readonly isClosed?: boolean;
 }
 
 /**
@@ -150,7 +149,13 @@ function tlsVariables({ clients, transition }: TlsFacts): Record<string, string 
 }
 
 function passwordFiles({ servers, sentinels }: AuthFacts): Record<string, string> {
-  const common = { INTERNAL_PASSWORD_FILE, PASSWORD_FILE: servers ? PASSWORD_FILE : 'none', USERS_DIR, KEPT_DIR };
+  const common = {
+    INTERNAL_PASSWORD_FILE,
+    PASSWORD_FILE: servers ? PASSWORD_FILE : 'none',
+    ACL_DIR,
+    USERS_DIR,
+    KEPT_DIR,
+  };
   if (sentinels === 'same') return common;
   return { ...common, SENTINEL_PASSWORD_FILE: sentinels === 'own' ? SENTINEL_PASSWORD_FILE : 'none' };
 }

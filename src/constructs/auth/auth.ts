@@ -57,10 +57,9 @@ export interface AuthOptions {
    */
   readonly users?: readonly ApplicationUser[];
   /**
-   * The state of the Redis `default` user if `users` is set. `closed` disables the user. With `open`, clients can log
-   * in as that user with the topology's password. `used` is like `open`, but `bind()` and the client settings still
-   * give applications that login.
-   * @default closed
+   * The state of the Redis `default` user if `users` is set. With `open`, clients can log in as that user with the
+   * topology's password. With `used`, the client settings and `bind()` without a `user` also keep that login. `closed` disables the user, and closes its connections.
+   * @default - disabled. If you add the first users to a running topology, two minutes after its last connection
    */
   readonly defaultUser?: DefaultUser;
 }
@@ -221,7 +220,7 @@ export interface ApplicationUser {
    */
   readonly commands?: readonly string[];
   /**
-   * The Secret that holds the user's password.
+   * The Secret that holds the user's password. Adding or removing a separate Secret replaces the pods, which mount it.
    * @default - the topology's Secret, with the user's name as the key
    */
   readonly secret?: UserSecret;
@@ -240,7 +239,7 @@ export interface UserSecret {
 
 /**
  * The state of the Redis `default` user if there are ACL users. `closed` disables it. `open` enables it. `used` enables
- * it, and `bind()` and the client settings still give applications that login.
+ * it, and it stays the login of applications that name no user.
  * @useDeclaredType
  */
 export type DefaultUser = (typeof DEFAULT_USERS)[number];

@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 import { RECREATED_BY_FLUX } from '../../contract/gitops.js';
 import { labels } from '../../contract/names.js';
 import { PROGRAM_DIR } from '../../contract/paths.js';
-import { type ContainerResources, container, NAMESPACE_VARIABLE } from '../kube/container.js';
+import { type ContainerResources, container, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import { contentHash } from '../kube/json.js';
 import { KubeJob, KubeRole, KubeRoleBinding } from '../kube/k8s.js';
 import { addObject, addServiceAccount, addWorkload, metadata, type PartProps } from '../kube/objects.js';
@@ -14,37 +14,43 @@ const PROGRAM_FILE = 'create-secret.cjs';
 /** The directory in which Kubernetes mounts the ServiceAccount token. */
 const ACCOUNT_DIR = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-export interface GeneratedSecretPartProps extends PartProps {
-  readonly secretName: string;
-  readonly secretKey: string;
-  /** Additional keys, each of which gets its own random password. @default - none */
-  readonly additionalKeys?: readonly string[];
-  /** The number of characters in each password. Each character holds 6 random bits. @default 43 */
-  readonly length?: number;
+interface SecretJobPartProps extends PartProps {
   /** An image with Node.js 26 or newer. */
   readonly image: string;
   readonly resources: ContainerResources;
 }
 
+export interface SecretJobProps extends SecretJobPartProps {
+  /** The name of the ServiceAccount and the Role, and the prefix of the Job's name. */
+  readonly name: string;
+  /** The Secrets that the Job reads and changes. */
+  readonly writes: readonly string[];
+  /** The other Secrets that the Job reads. @default - none */
+  readonly reads?: readonly string[];
+  /** The variables that describe the Job's task. */
+  readonly task: Readonly<Record<string, string | number>>;
+}
+
 /**
- * A Job that creates a Secret with random passwords. If the Secret exists, the Job only adds the missing keys. If another
- * application has a Secret of that name, the Job fails.
+ * A Job that writes Secrets. If another application has a Secret of such a name, the Job fails.
  *
  * Its ServiceAccount may create any Secret in the namespace, because RBAC cannot restrict `create` to a name. The
- * ServiceAccount can read only its own Secret. The Secret has no owner, so it outlives the topology, like the volumes.
+ * ServiceAccount can read only the named Secrets. The Secrets have no owner, so they outlive the topology, like the volumes.
  */
-export class GeneratedSecret extends Construct {
-  constructor(scope: Construct, id: string, props: GeneratedSecretPartProps) {
+export class SecretJob extends Construct {
+  constructor(scope: Construct, id: string, props: SecretJobProps) {
     super(scope, id);
-    const account = props.secretName;
+    const { name: account, writes, reads = [] } = props;
     const common = metadata(props, account, 'secret');
+    const secrets = { apiGroups: [''], resources: ['secrets'] };
 
     addServiceAccount(this, 'Account', common);
     addObject(this, 'Role', KubeRole, {
       metadata: common,
       rules: [
-        { apiGroups: [''], resources: ['secrets'], verbs: ['create'] },
-        { apiGroups: [''], resources: ['secrets'], resourceNames: [props.secretName], verbs: ['get', 'patch'] },
+        { ...secrets, verbs: ['create'] },
+        { ...secrets, resourceNames: [...writes], verbs: ['get', 'patch'] },
+        ...(reads.length > 0 ? [{ ...secrets, resourceNames: [...reads], verbs: ['get'] }] : []),
       ],
     });
     addObject(this, 'RoleBinding', KubeRoleBinding, {
@@ -67,8 +73,29 @@ export class GeneratedSecret extends Construct {
   }
 }
 
-function template(props: GeneratedSecretPartProps, account: string, config: readonly string[]) {
-  const { secretKey, additionalKeys = [] } = props;
+export interface GeneratedSecretPartProps extends SecretJobPartProps {
+  readonly secretName: string;
+  readonly secretKey: string;
+  /** Additional keys, each of which gets its own random password. @default - none */
+  readonly additionalKeys?: readonly string[];
+  /** The number of characters in each password. Each character holds 6 random bits. @default 43 */
+  readonly length?: number;
+}
+
+/** A Job that creates a Secret with random passwords. If the Secret exists, the Job only adds the missing keys. */
+export class GeneratedSecret extends SecretJob {
+  constructor(scope: Construct, id: string, props: GeneratedSecretPartProps) {
+    const { secretName, secretKey, additionalKeys = [], length = 43 } = props;
+    const task = {
+      SECRET_NAME: secretName,
+      SECRET_KEY: [secretKey, ...additionalKeys].join(' '),
+      PASSWORD_LENGTH: length,
+    };
+    super(scope, id, { ...props, name: secretName, writes: [secretName], task });
+  }
+}
+
+function template(props: SecretJobProps, account: string, config: readonly string[]) {
   return podTemplate({
     ...props,
     component: 'secret',
@@ -83,9 +110,7 @@ function template(props: GeneratedSecretPartProps, account: string, config: read
         command: ['node', `${PROGRAM_DIR}/${PROGRAM_FILE}`],
         env: [
           NAMESPACE_VARIABLE,
-          { name: 'SECRET_NAME', value: props.secretName },
-          { name: 'SECRET_KEY', value: [secretKey, ...additionalKeys].join(' ') },
-          { name: 'PASSWORD_LENGTH', value: String(props.length ?? 43) },
+          ...variables(props.task),
           { name: 'ACCOUNT_DIR', value: ACCOUNT_DIR },
           { name: 'LABELS', value: JSON.stringify({ ...props.labels, ...labels(props.topology, 'secret') }) },
         ],

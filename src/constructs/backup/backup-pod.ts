@@ -97,7 +97,7 @@ export interface TopologyAccess {
  */
 export function readOnlyAccess(props: BackupPodProps): TopologyAccess {
   const { secrets, tls } = props;
-  const password = secrets.users[BACKUP_USER];
+  const password = secrets.users.get(BACKUP_USER);
   return {
     env: variables({
       TOPOLOGY: props.topology,

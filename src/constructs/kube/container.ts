@@ -1,5 +1,6 @@
 import type { Size } from 'cdk8s';
 import {
+  ACL_DIR,
   AUTH_DIR,
   CONFIG_DIR,
   DATA_DIR,
@@ -42,6 +43,7 @@ export const VOLUMES = {
   auth: 'auth',
   sentinelAuth: 'sentinel-auth',
   tls: 'tls',
+  acl: 'acl',
   users: 'users',
   kept: 'kept',
   data: 'data',
@@ -55,6 +57,7 @@ const MOUNTS = {
   auth: { name: VOLUMES.auth, mountPath: AUTH_DIR, readOnly: true },
   sentinelAuth: { name: VOLUMES.sentinelAuth, mountPath: SENTINEL_AUTH_DIR, readOnly: true },
   tls: { name: VOLUMES.tls, mountPath: TLS_DIR, readOnly: true },
+  acl: { name: VOLUMES.acl, mountPath: ACL_DIR, readOnly: true },
   users: { name: VOLUMES.users, mountPath: USERS_DIR, readOnly: true },
   kept: { name: VOLUMES.kept, mountPath: KEPT_DIR },
   data: { name: VOLUMES.data, mountPath: DATA_DIR },

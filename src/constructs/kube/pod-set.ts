@@ -1,6 +1,7 @@
 import type { Size } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { type Component, type Labels, OWNER_KEY, SPREAD_LABEL, selector } from '../../contract/names.js';
+import { type Component, type Labels, OWNER_KEY, objectNames, SPREAD_LABEL, selector } from '../../contract/names.js';
+import { USER_LIST_FILE, USER_LIST_KEY } from '../../contract/users.js';
 import { configMapsVolume } from '../kube/program.js';
 import { VOLUMES } from './container.js';
 import { KubeStatefulSet } from './k8s.js';
@@ -32,8 +33,8 @@ export interface DefaultUserSecrets {
 export interface Secrets extends DefaultUserSecrets {
   /** The internal password, from which the passwords of the topology's own components are derived. */
   readonly internal: SecretKey;
-  /** The passwords of the other ACL users, by user name. */
-  readonly users: Readonly<Record<string, SecretKey>>;
+  /** The passwords of the ACL users that are not in the topology's Secret, by user name. */
+  readonly users: ReadonlyMap<string, SecretKey>;
 }
 
 /** The persistent volume of each pod. */
@@ -141,6 +142,7 @@ function volumes(props: PodSetProps): Volume[] {
     ...(hasSeparateSentinelSecret(props.secrets)
       ? secretVolume(VOLUMES.sentinelAuth, props.secrets.sentinels, props)
       : []),
+    aclVolume(props),
     ...usersVolume(props),
     // The mount is optional, so that the agent can start and report a missing certificate.
     ...tlsVolume(VOLUMES.tls, props.tls, props, true),
@@ -175,14 +177,23 @@ export function secretVolume(name: string, secret: SecretKey | undefined, { pod 
 }
 
 /**
- * Returns a volume with one password file per user, and an in-memory volume that only the agent mounts. If a user's
+ * Returns a volume with the list of the applications' users, and the topology's whole Secret. It names no user, so that
+ * users can change without a new pod template.
+ */
+function aclVolume({ topology, secrets: { servers }, pod }: PodSetProps): Volume {
+  const list = { name: objectNames(topology).users, items: [{ key: USER_LIST_KEY, path: USER_LIST_FILE }] };
+  const sources = [{ configMap: list }, ...(servers ? [{ secret: { name: servers.name, optional: true } }] : [])];
+  return { name: VOLUMES.acl, projected: { defaultMode: secretMode(pod), sources } };
+}
+
+/**
+ * Returns a volume with a password file for each of `secrets.users`, and an in-memory volume that only the agent mounts. If a user's
  * Secret key is missing, the pod still starts. The agent logs the missing key, and rejects logins as that user.
  */
 function usersVolume({ secrets: { users }, pod }: PodSetProps): Volume[] {
   const items = new Map<string, { key: string; path: string }[]>();
-  for (const [path, { name, key }] of Object.entries(users))
-    items.set(name, [...(items.get(name) ?? []), { key, path }]);
-  const generated = Object.entries(users).filter(([, { isGenerated }]) => isGenerated);
+  for (const [path, { name, key }] of users) items.set(name, [...(items.get(name) ?? []), { key, path }]);
+  const generated = [...users].filter(([, { isGenerated }]) => isGenerated);
   const sources = [
     ...[...items].map(([name, one]) => ({ secret: { name, optional: true, items: one } })),
     ...generated.map(([user, { name }]) => ({

@@ -25,10 +25,11 @@ import type { DnsServers, MetricsNetworkOptions, Network, NetworkIngressRule } f
  * - `feeders`: the mover, bridge, backup and restore pods, which copy data in or out. The group also includes the
  *   verification Job, which asks an agent whether data is still being loaded.
  * - `verification`: the verification Job, whose drill asks the master's agent for a switchover.
+ * - `secret`: the Jobs that write Secrets, one of which asks the agents whether a new user can log in.
  * - `other-site`: the other site of a standby pair.
  */
 export type Audience =
-  'members' | 'proxies' | 'clients' | 'sidecars' | 'metrics' | 'feeders' | 'verification' | 'other-site';
+  'members' | 'proxies' | 'clients' | 'sidecars' | 'metrics' | 'feeders' | 'verification' | 'secret' | 'other-site';
 
 /** A port of a pod, and the peers that may connect to it. */
 export interface Listener {
@@ -138,6 +139,7 @@ function peers(props: TopologyNetworkPolicyProps, audience: readonly Audience[])
     ...(audience.includes('verification') && !audience.includes('feeders')
       ? [{ podSelector: podsOf(topology, ['verification']) }]
       : []),
+    ...(audience.includes('secret') ? [{ podSelector: podsOf(topology, ['secret']) }] : []),
     ...(isForClients ? clients(topology, network) : []),
     ...(audience.includes('metrics') && network.metrics ? collectors(network.metrics) : []),
   ];

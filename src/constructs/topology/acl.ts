@@ -1,5 +1,6 @@
 import { CONFIRM_CHANNEL, MARK_KEY, RESERVED_PREFIX } from '../../contract/agent-keys.js';
 import { FIELD_TTL_COMMANDS } from '../../contract/engine/directives.js';
+import { MODULE_LOOKUPS } from '../../contract/users.js';
 import { ADMIN_USER, BACKUP_USER, VERIFICATION_USER } from '../../redis/internal-users.js';
 import type { AuthFacts } from '../agent/environment.js';
 import type { ApplicationUser } from '../auth/auth.js';
@@ -14,11 +15,6 @@ import {
 
 /** The settings that determine the ACL users and their permissions. */
 export interface AclProps {
-  /**
-   * The ACL users for applications.
-   * @default - all applications use the default user
-   */
-  readonly users?: readonly ApplicationUser[];
   readonly defaultUser: AuthFacts;
   readonly engine: 'redis' | 'valkey';
   /**
@@ -29,6 +25,8 @@ export interface AclProps {
   readonly hasMoverUser?: boolean;
   /** Whether applications may not give hash fields a TTL. @default false */
   readonly deniesFieldTtls?: boolean;
+  /** Whether the servers load modules. @default false */
+  readonly hasModules?: boolean;
   /** Whether the user `backup` is added. @default false */
   readonly isBackedUp?: boolean;
   /**
@@ -76,12 +74,6 @@ const DEFAULT_USER_COMMANDS: readonly string[] = [
 
 const ALL_PERMISSIONS: readonly string[] = ['~*', '&*', '+@all'];
 
-/**
- * The rules of a disabled default user. It keeps all permissions, because a server replays its append-only file as that
- * user. The agent extends the permissions of an enabled default user while the file loads (see `LOAD_SELECTOR`).
- */
-const DISABLED: readonly string[] = ['off', 'resetpass', ...ALL_PERMISSIONS];
-
 /** The pattern of the keys that the verification Job writes. */
 const VERIFICATION_KEYS = `${RESERVED_PREFIX}verification:*`;
 /** The commands with which the verification Job compares the servers' data. */
@@ -90,22 +82,21 @@ const COMPARISON_COMMANDS = [
   'strlen getrange llen lrange zcard zrange xlen xrange scard smembers hlen hgetall',
 ];
 
-/** Returns the ACL rules for the servers, one user per line. The agents add the passwords. */
+/** Returns the servers' ACL rules for the default user and the topology's own users. The agents add the passwords. */
 export function serverUsers(props: AclProps): string {
-  const { users = [], defaultUser, engine, hasMoverUser, isBackedUp } = props;
-  const unsafe = props.deniesFieldTtls ? Object.keys(FIELD_TTL_COMMANDS) : [];
+  const { defaultUser, engine, hasMoverUser, isBackedUp } = props;
   // The backup user can write nothing. It reads all data through replication or, on a site without a link, key by key.
   const backup = isBackedUp && {
     [BACKUP_USER]: ['%R~*', ...commands('ping info role psync replconf', 'select scan dump pexpiretime function|dump')],
   };
   return lines({
-    default: defaultUserRules(defaultUser, defaultUser.servers, applicationPermissions({}, unsafe)),
+    default: defaultUserRules(defaultUser.servers, applicationPermissions({}, props)),
     agent: [
       `~${MARK_KEY}`,
       ...commands(
         'ping info multi exec set del eval bgsave acl|list acl|users acl|setuser config|get config|set',
         'client|setname client|no-evict client|list client|kill client|pause client|unpause',
-        'command|info script|kill function|kill memory|purge',
+        'acl|deluser acl|dryrun command|info script|kill function|kill memory|purge',
       ),
     ],
     ...(props.isDurable && {
@@ -151,7 +142,6 @@ export function serverUsers(props: AclProps): string {
         ...COMPARISON_COMMANDS,
       ),
     ],
-    ...Object.fromEntries(users.map((user) => [user.name, applicationPermissions(user, unsafe)])),
   });
 }
 
@@ -160,7 +150,7 @@ export function serverUsers(props: AclProps): string {
  * They may not use `PUBLISH`, because a Sentinel trusts every message that is published to it.
  */
 export function sentinelUsers(props: AclProps): string {
-  const { users = [], defaultUser, engine, hasMoverUser, isBackedUp } = props;
+  const { defaultUser, engine, hasMoverUser, isBackedUp } = props;
   const backup = isBackedUp && { [BACKUP_USER]: commands('ping sentinel|get-master-addr-by-name') };
   const discoveryCommands = commands(
     'subscribe psubscribe unsubscribe punsubscribe info role sentinel|get-master-addr-by-name',
@@ -170,13 +160,13 @@ export function sentinelUsers(props: AclProps): string {
   );
   const application = ['&*', '-@all', '+@connection', '-@admin', '-@dangerous', ...discoveryCommands.slice(1)];
   return lines({
-    default: defaultUserRules(defaultUser, defaultUser.sentinels !== 'none', application),
+    default: defaultUserRules(defaultUser.sentinels !== 'none', application),
     agent: [
       '&*',
       ...commands(
         'ping info publish subscribe acl|setuser sentinel|get-master-addr-by-name sentinel|master sentinel|replicas',
         'sentinel|sentinels sentinel|is-master-down-by-addr sentinel|debug sentinel|set sentinel|config',
-        'client|setname client|list',
+        'acl|deluser client|setname client|list client|kill',
       ),
     ],
     sentinel: [
@@ -192,24 +182,24 @@ export function sentinelUsers(props: AclProps): string {
     [ADMIN_USER]: ALL_PERMISSIONS,
     ...backup,
     [VERIFICATION_USER]: application,
-    ...Object.fromEntries(users.map(({ name }) => [name, application])),
   });
 }
 
-function defaultUserRules({ isClosed }: AuthFacts, hasPassword: boolean, permissions: readonly string[]) {
-  if (isClosed) return DISABLED;
+/** Returns the rules of an application's user on the servers. On the Sentinels, it has those of the default user. */
+export function applicationRules(user: ApplicationUser, props: AclProps): string {
+  return applicationPermissions(user, props).join(' ');
+}
+
+function defaultUserRules(hasPassword: boolean, permissions: readonly string[]): readonly string[] {
   return hasPassword ? permissions : ['on', 'nopass', ...permissions];
 }
 
-/** @param unsafe commands that the user gets only if its `commands` names them */
-function applicationPermissions(
-  {
-    keys = ['*'],
-    channels = keys.flatMap((pattern) => channelOf(pattern) ?? []),
-    commands: chosen = coversAllKeys(keys, 'R') && coversAllKeys(keys, 'W') ? DEFAULT_USER_COMMANDS : DEFAULT_COMMANDS,
-  }: Omit<ApplicationUser, 'name'>,
-  unsafe: readonly string[],
-): string[] {
+function applicationPermissions(user: Omit<ApplicationUser, 'name'>, props: AclProps): string[] {
+  const { keys = ['*'], channels = keys.flatMap((pattern) => channelOf(pattern) ?? []) } = user;
+  const hasAllKeys = coversAllKeys(keys, 'R') && coversAllKeys(keys, 'W');
+  const lookups = props.hasModules ? MODULE_LOOKUPS.map((name) => `+${name}`) : [];
+  const chosen = user.commands ?? (hasAllKeys ? [...DEFAULT_USER_COMMANDS, ...lookups] : DEFAULT_COMMANDS);
+  const unsafe = props.deniesFieldTtls ? Object.keys(FIELD_TTL_COMMANDS) : [];
   // These commands ignore the user's patterns. Older engines check only the first STORE key of GEORADIUS.
   const unconfined = [
     ...(coversAllKeys(keys, 'R') ? [] : ['scan', 'randomkey', 'keys', 'client|tracking']),

@@ -69,21 +69,20 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
   };
 }
 
-function authFacts({ source, sentinels, users, defaultUser = 'closed' }: Auth): AuthFacts {
+function authFacts({ source, sentinels }: Auth): AuthFacts {
   return {
     servers: source.kind !== 'none',
     sentinels: !sentinels ? 'same' : sentinels.secret ? 'own' : 'none',
-    isClosed: users !== undefined && defaultUser === 'closed',
   };
 }
 
 export function aclPropsOf(settings: TopologySettings): AclProps {
   const { auth, engine, backup, profile } = settings;
   return {
-    users: auth.users,
     defaultUser: authFacts(auth),
     engine: engine.kind,
     deniesFieldTtls: engine.kind === 'redis' && !settings.allowHashFieldTtls,
+    hasModules: settings.modules.length > 0,
     // A topology with backups can be restored in place at any time, and a restore logs in as `mover`.
     hasMoverUser: hasFeeders(settings),
     isBackedUp: backup !== undefined,
@@ -106,4 +105,10 @@ export function hasFeeders({ migrateFrom, migrateTo, backup, restore, standbyOf 
  */
 export function generatesInternalSecret({ internalSecret, standbyOf }: TopologySettings): boolean {
   return internalSecret === undefined && standbyOf === undefined;
+}
+
+/** Whether a Job gives each ACL user a Secret of its own. It does unless the topology avoids Jobs that create Secrets. */
+export function hasUserSecrets(settings: TopologySettings): boolean {
+  const { users, source } = settings.auth;
+  return users !== undefined && (source.kind === 'generated' || generatesInternalSecret(settings));
 }

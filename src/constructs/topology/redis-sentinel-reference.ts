@@ -22,6 +22,7 @@ import { assertOptions } from '../schema/props-check.js';
 import { TopologyValidationError } from '../schema/violation.js';
 import { bindOptions, typeViolations } from './api-schema.js';
 import { clientFacts } from './client-settings.js';
+import { hasUserSecrets } from './members.js';
 import { contextOf, type TopologyContext } from './parts/context.js';
 import { clientPorts } from './parts/network-policies.js';
 import type { RedisSentinelProps } from './props.js';
@@ -117,7 +118,8 @@ export class RedisSentinelReference extends Construct {
     const ownConfig = Cdk8sNames.toDnsLabel(this, { includeHash: false, extra: ['redis-sidecar'] });
     const sidecar = new Sidecar(settings, facts, isImported ? ownConfig : undefined);
     const network = isImported ? (props.network ?? Network.open()) : settings.network;
-    this.clients = new ClientAccess(this, facts, sidecar, this.context.part, network);
+    const userSecrets = !hasUserSecrets(settings) ? 'none' : isImported ? 'imported' : 'own';
+    this.clients = new ClientAccess(this, facts, sidecar, this.context.part, network, userSecrets);
   }
 
   /**
@@ -130,7 +132,7 @@ export class RedisSentinelReference extends Construct {
    * Call the workload's `connections.allowTo()` if, and only if, its egress is already restricted. On an unrestricted
    * workload, that call blocks all other egress, including DNS.
    *
-   * A workload in another namespace needs the option `secret` for a password, and `caSecret` for TLS. Synthesis fails
+   * A workload in another namespace needs the option `secret`, which names a copy of its user's Secret. Synthesis fails
    * if the NetworkPolicy blocks that namespace.
    *
    * @param target A workload or a container from cdk8s-plus, or an `ApiObject` with a pod template, such as a

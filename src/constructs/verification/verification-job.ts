@@ -122,7 +122,7 @@ export class VerificationJob extends TopologyResource {
   private template(props: VerificationJobProps): PodTemplate {
     const volumes = [
       configMapsVolume('program', this.configMapNames),
-      ...secretVolume('password', props.secrets.users[VERIFICATION_USER], props),
+      ...secretVolume('password', props.secrets.users.get(VERIFICATION_USER), props),
       ...clientTlsVolume(props.tls, props),
     ];
     const checked = props.revisions && { 'cdk8s-redis-sentinel/verifies': props.revisions.join(' ') };

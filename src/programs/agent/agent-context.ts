@@ -2,6 +2,7 @@ import type { Clock } from './common/clock.js';
 import type { AgentSettings } from './config/agent-settings.js';
 import type { MemberNames } from './config/member-names.js';
 import type { Accounts } from './secrets/accounts.js';
+import type { KnownUsers } from './secrets/known-users.js';
 import type { Passwords } from './secrets/passwords.js';
 import type { EndpointResolver, TlsStore } from './secrets/tls-store.js';
 import type { UserPasswords } from './secrets/user-passwords.js';
@@ -20,6 +21,8 @@ export interface AgentContext {
   /** Translates between the members' hostnames and IP addresses. */
   readonly memberNames: MemberNames;
   readonly accounts: Accounts;
+  /** The newest list of the applications' users. */
+  readonly knownUsers: KnownUsers;
   /** The password hashes of users that have their own Secret. */
   readonly userPasswords: UserPasswords;
   readonly clock: Clock;

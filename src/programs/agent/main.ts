@@ -5,20 +5,22 @@ import { prepareCliLogin } from './commands/cli-login.js';
 import { collectEvidence } from './commands/diagnose.js';
 import { recover } from './commands/recover.js';
 import { requestSwitchover } from './commands/switchover.js';
+import { revokePassword, testPassword } from './commands/test-password.js';
 import { Clock } from './common/clock.js';
 import { type AgentSettings, readSettings } from './config/agent-settings.js';
 import { memberNamesOf } from './config/member-names.js';
 import { podConfigOf } from './config/pod-config.js';
 import { prepareExporter } from './credentials/exporter-passwords.js';
 import { awaitCertificate, awaitDefaultUser, awaitInternalPassword } from './credentials/startup-secrets.js';
-import { testConnections, testPassword } from './health/connections.js';
+import { testConnections } from './health/connections.js';
 import { createEndpoints } from './http/endpoints.js';
 import { LongPolls, serveEndpoints } from './http/server.js';
 import { awaitAddressChange, readFormerAddresses, resolveMembers, writeHosts } from './peers/dns.js';
 import { log, WaitTracker } from './report/log.js';
 import { status } from './report/status.js';
 import { Requirements } from './requirements/requirements.js';
-import { Accounts, listedUsers } from './secrets/accounts.js';
+import { Accounts, userLister } from './secrets/accounts.js';
+import { KnownUsers } from './secrets/known-users.js';
 import { announcedAddresses } from './secrets/tls-store.js';
 import { UserPasswords } from './secrets/user-passwords.js';
 import { errorEvent, event } from './state/events.js';
@@ -28,7 +30,7 @@ import { DualModeListener } from './tls/dual-mode-listener.js';
 import { endpointResolver, internalEndpointOf } from './tls/endpoints.js';
 
 const USAGE =
-  'usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | diagnose SCAN_MS]';
+  'usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | revoke-password | diagnose SCAN_MS]';
 
 /** The running agent. Undefined until the pod's addresses and secrets are known, and in a subcommand. */
 let agent: Agent | undefined;
@@ -46,6 +48,7 @@ async function main(words: readonly string[]): Promise<void> {
   if (words[0] === 'recover') return printResult(() => recover(settings, words.slice(1)));
   if (words[0] === 'cli-login') return printResult(async () => prepareCliLogin(settings, words.slice(1)));
   if (words[0] === 'test-password') return printResult(() => testPassword(settings, readFileSync(0, 'utf8')));
+  if (words[0] === 'revoke-password') return printResult(() => revokePassword(settings, readFileSync(0, 'utf8')));
   if (words[0] === 'diagnose') return printResult(() => collectEvidence(settings, Number(words[1]) || 0));
   if (words.join(' ') !== 'status') throw new Error(`${USAGE}, got '${words.join(' ')}'`);
   process.stdout.write(await status(settings));
@@ -85,8 +88,9 @@ async function run(settings: AgentSettings): Promise<void> {
   const early = settings.tls && (await resolveAll());
   if (early) writeHosts(settings, early);
   start.hasNames = true;
-  const userPasswords = new UserPasswords(settings.passwordsDir, listedUsers(settings));
-  await awaitDefaultUser(userPasswords, waiting);
+  const knownUsers = new KnownUsers(settings);
+  const userPasswords = new UserPasswords(settings.passwordsDir, userLister(settings, knownUsers));
+  await awaitDefaultUser(knownUsers, userPasswords, waiting);
   const passwords = await awaitInternalPassword(settings, waiting);
   const tlsStore = await awaitCertificate(settings, waiting);
   const addresses = early ?? (await resolveAll());
@@ -96,7 +100,7 @@ async function run(settings: AgentSettings): Promise<void> {
   const plan = podConfigOf(settings, planned);
   const memberNames = memberNamesOf(settings, addresses, planned, readFormerAddresses(settings.runDir));
   const endpointOf = endpointResolver(settings, tlsStore, addresses);
-  const accounts = new Accounts(settings, passwords, userPasswords);
+  const accounts = new Accounts(settings, passwords, knownUsers, userPasswords);
   await repairIncarnation(settings.dataDir, log);
   agent = new Agent(
     {
@@ -107,6 +111,7 @@ async function run(settings: AgentSettings): Promise<void> {
       endpointOf,
       memberNames,
       accounts,
+      knownUsers,
       userPasswords,
       clock,
       log,

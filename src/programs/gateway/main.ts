@@ -2,6 +2,7 @@
 // from the agent, so that client load never delays a failover.
 
 import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
 import { GATEWAY_PORT, MEMBER_REDIS_PORT, REDIS_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import {
   CLIENTS_PATH,
@@ -11,6 +12,8 @@ import {
   GATEWAY_HEARTBEAT_PATH,
   REFUSAL_HEARTBEAT,
   RELAY_ACCESS_FILE,
+  REVOKE_PATH,
+  type RevokedLogin,
   SERVER_SOCKET_FILE,
   TERM_FILE,
 } from '../../contract/relay.js';
@@ -41,6 +44,14 @@ async function main(): Promise<void> {
   const post: HttpHandler = (exchange) => {
     if (relay && exchange.path === DRAIN_PATH) return relay.drain().then(() => ({ status: 200, body: 'drained' }));
     if (relay && exchange.path === CLIENTS_PATH) return jsonReply(relay.hosts());
+    if (relay && exchange.path === REVOKE_PATH) {
+      return json(exchange.request)
+        .then((logins) => relay.revoke(logins as RevokedLogin[]))
+        .then(
+          () => ({ status: 200, body: 'closed' }),
+          () => ({ status: 400, body: 'the body must be a list of logins' }),
+        );
+    }
     if (relay && exchange.path === GATEWAY_HEARTBEAT_PATH)
       return sendHeartbeats(exchange, relay, () => relay.refused() + refusedBy(fronts));
     return { status: 404, body: 'not found' };

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import type { EngineKind } from '../../contract/engine/engine.js';
 import type { HostConnections } from '../../contract/evidence.js';
-import type { RelayAccess, RelayEvent } from '../../contract/relay.js';
+import type { RelayAccess, RelayEvent, RevokedLogin } from '../../contract/relay.js';
 import { busiestHosts } from '../../redis/client-list.js';
 import { ask } from '../../redis/connection.js';
 import type { Logger } from '../runtime/log.js';
@@ -22,6 +22,7 @@ import { Relay } from './release/relay.js';
 import { RelayReport } from './report.js';
 import { CommandTable } from './resp/commands.js';
 import type { RelayPorts } from './session/published-ports.js';
+import { closeRevoked } from './session/revocation.js';
 import { SESSION_TICK_MS, Session, type SessionServices } from './session/session.js';
 import { SharedConnections } from './session/shared-connections.js';
 
@@ -59,6 +60,8 @@ export interface RunningRelay {
   refused(): number;
   /** Returns the addresses with the most connections. */
   hosts(): HostConnections[];
+  /** Closes the connections that have logged in with these passwords. */
+  revoke(logins: readonly RevokedLogin[]): void;
   /** Whether the relay fsyncs the master's file, so that the server need not. */
   fsyncs(): boolean;
   /** Emits `change` when that may have changed. */
@@ -154,6 +157,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     drain: () => new Promise((resolve) => relay.drain(resolve)),
     refused: () => report.refused,
     hosts: () => busiestHosts([...sessions].map(({ connection }) => connection)),
+    revoke: (logins) => closeRevoked(sessions, logins),
     fsyncs: () => file.replacesServerFsync,
     fsyncEvents,
     metrics: () => [

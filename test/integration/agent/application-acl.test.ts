@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { serverUsers } from '../../../src/constructs/topology/acl.js';
+import type { ApplicationUser } from '../../../src/constructs/auth/auth.js';
+import { applicationRules } from '../../../src/constructs/topology/acl.js';
 import { MARK_KEY } from '../../../src/contract/agent-keys.js';
 import { INSTALLED, withServer } from '../../support/configured-server.js';
 
@@ -16,17 +17,18 @@ const SIMILAR = [
 ];
 const DENIED = /NOPERM|can't publish|no permissions/i;
 
+function configOf(users: readonly ApplicationUser[], engine: 'redis' | 'valkey'): string {
+  const props = { defaultUser: { servers: true, sentinels: 'same' }, engine } as const;
+  return users.map((user) => `user ${user.name} on nopass ${applicationRules(user, props)}\n`).join('');
+}
+
 describe.each(INSTALLED)('a listed user on $kind', (engine) => {
   const users = [
     { name: 'shop' },
     { name: 'reader', keys: ['*'], commands: ['+@all', '-@pubsub'] },
     { name: 'blog', keys: ['blog:*'] },
   ];
-  const acl = serverUsers({ users, defaultUser: { servers: true, sentinels: 'same' }, engine: engine.kind }).replace(
-    /^user default .*/,
-    '',
-  );
-  const config = acl.replace(/^user (shop|reader|blog) /gm, '$&on nopass ');
+  const config = configOf(users, engine.kind);
   const as = (user: string) => ['--user', user, '--pass', 'any', '--no-auth-warning'];
 
   it('can publish on every channel except the control channels, also from a script', () =>
@@ -103,11 +105,7 @@ describe.each(INSTALLED)('users with their own keys on $kind', (engine) => {
     { name: 'blog', keys: ['blog:*'], commands: ['+@all', '-@admin'] },
     { name: 'crawler', keys: ['crawler:*'], commands: ['+@read', '+scan', '+pubsub|channels'], channels: ['*'] },
   ];
-  const acl = serverUsers({ users, defaultUser: { servers: true, sentinels: 'same' }, engine: engine.kind }).replace(
-    /^user default .*/,
-    '',
-  );
-  const config = acl.replace(/^user (shop|blog|crawler) /gm, '$&on nopass ');
+  const config = configOf(users, engine.kind);
 
   it("can neither list nor change each other's keys and channels, unless they name the command", () =>
     withServer(engine, config, async ({ ask }) => {

@@ -1,7 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { type AclProps, serverUsers } from '../../../src/constructs/topology/acl.js';
+import { type AclProps, applicationRules, serverUsers } from '../../../src/constructs/topology/acl.js';
+import { LOAD_SELECTOR } from '../../../src/programs/agent/secrets/accounts.js';
 import { hashOf } from '../../../src/programs/agent/secrets/passwords.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { freshAddress } from '../../support/agent/addresses.js';
@@ -17,13 +18,11 @@ describe.each(['redis', 'valkey'] as const)('with %s', (engine) => {
       const host = freshAddress();
       const dir = temporary();
       const config = join(dir, 'server.conf');
-      const rights: AclProps = {
-        users: [{ name: 'shop' }],
-        defaultUser: { servers: true, sentinels: 'same', isClosed: true },
-        engine,
-      };
-      // The agent adds the password in the same way.
-      const users = serverUsers(rights).replace('user shop ', `user shop on #${hashOf(LOGIN.password)} `);
+      const rights: AclProps = { defaultUser: { servers: true, sentinels: 'same' }, engine };
+      // The agent completes the users in the same way.
+      const users =
+        serverUsers(rights).replace(/^user default (.*)/, `user default off $1 ${LOAD_SELECTOR}`) +
+        `user shop on #${hashOf(LOGIN.password)} ${applicationRules({ name: 'shop' }, rights)}\n`;
       writeFileSync(config, `bind ${host}\nport ${PORT}\ndir ${dir}\nappendonly yes\nappendfsync always\n${users}`);
 
       const told = async (...commands: string[][]) => {

@@ -38,6 +38,7 @@ export function environment(
     MEMORY_MIB: '1024',
     INTERNAL_PASSWORD_FILE: '/etc/internal-auth/password',
     USERS_DIR: '/etc/users',
+    ACL_DIR: '/etc/acl',
     KEPT_DIR: '/run/kept',
     PASSWORD_FILE: '/etc/auth/password',
     CONFIG_DIR: '/etc/config',

@@ -112,6 +112,7 @@ export class Pod {
       // The default user and the internal users share one Secret here.
       INTERNAL_PASSWORD_FILE: join(folder, 'auth', 'password'),
       USERS_DIR: join(folder, 'users'),
+      ACL_DIR: join(folder, 'acl'),
       KEPT_DIR: join(folder, 'kept'),
       PASSWORD_FILE: join(folder, 'auth', 'password'),
       CONFIG_DIR: config,

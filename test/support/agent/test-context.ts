@@ -6,7 +6,8 @@ import { Clock } from '../../../src/programs/agent/common/clock.js';
 import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
 import { IDENTITY_NAMES } from '../../../src/programs/agent/config/member-names.js';
 import { podConfigOf } from '../../../src/programs/agent/config/pod-config.js';
-import { Accounts, listedUsers } from '../../../src/programs/agent/secrets/accounts.js';
+import { Accounts, userLister } from '../../../src/programs/agent/secrets/accounts.js';
+import { KnownUsers } from '../../../src/programs/agent/secrets/known-users.js';
 import { Passwords } from '../../../src/programs/agent/secrets/passwords.js';
 import { UserPasswords } from '../../../src/programs/agent/secrets/user-passwords.js';
 import { formatEvent } from '../../../src/programs/agent/state/events.js';
@@ -47,7 +48,8 @@ export function testContext(
   const settings = readSettings(environment({ ...own, ...changes }));
   const passwords = Passwords.load(runDir, { value: password }) as Passwords;
   if (accepted !== undefined) passwords.activate(password, accepted);
-  const userPasswords = new UserPasswords(runDir, listedUsers(settings));
+  const knownUsers = new KnownUsers(settings);
+  const userPasswords = new UserPasswords(runDir, userLister(settings, knownUsers));
   userPasswords.refresh();
   const plan = podConfigOf(settings, { servers: settings.servers, sentinels: settings.sentinels });
   const logged: string[] = [];
@@ -57,8 +59,9 @@ export function testContext(
     memberNames: IDENTITY_NAMES,
     endpointOf: (host, port) => ({ host, port }),
     passwords,
+    knownUsers,
     userPasswords,
-    accounts: new Accounts(settings, passwords, userPasswords),
+    accounts: new Accounts(settings, passwords, knownUsers, userPasswords),
     clock: new Clock(),
     said: logged,
     log: (event) => logged.push(formatEvent(event)),

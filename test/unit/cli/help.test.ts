@@ -149,6 +149,7 @@ const JSON_CALLS = [
   ['restore', 'no-such.yaml'],
   ['resize', 'no-such.yaml'],
   ['revoke', 'no-such.yaml'],
+  ['rotate', 'no-such.yaml'],
   ['prune', 'no-such.yaml'],
   ['cli', 'no-such.yaml'],
   ['switchover', 'no-such.yaml'],

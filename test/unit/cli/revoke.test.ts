@@ -3,7 +3,7 @@ import { selector } from '../../../src/contract/names.js';
 import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 
 const json = (value: unknown) => ({ out: JSON.stringify(value) });
-const ACCEPTS = json({ acceptedFor: ['default'], isRotating: true });
+const ACCEPTS = json({ acceptedFor: ['agent'], isRotating: true });
 const REFUSES = json({ acceptedFor: [] });
 
 /** Runs `revoke` on three pods, of which cache-1 gives these replies and the others refuse the password. */
@@ -45,7 +45,7 @@ const failure = (message: string, evicted: string[] = []) => ({
   evicted,
 });
 
-test('replaces only the pods that accept the password', async () => {
+test('replaces only the pods that accept the internal password', async () => {
   expect(await revoke([ACCEPTS, REFUSES])).toMatchObject({ code: 0, evicted: ['cache-1'] });
 });
 

@@ -89,7 +89,8 @@ describe('fromAttributes()', () => {
     ].map((create) => {
       const chart = Testing.chart();
       const [cache, deployment] = [create(chart), deploymentIn(chart)];
-      cache.bind(deployment);
+      // Without `secret`, only the topology's own app makes the pods wait for the user's Secret.
+      cache.bind(deployment, props.auth && { secret: 'cache-auth' });
       deployment.connections.allowTo(cache);
       return chart.toJson();
     });

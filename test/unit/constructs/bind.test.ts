@@ -250,11 +250,12 @@ describe('bind', () => {
 describe('during a staged change, a bound workload', () => {
   const users = ['shop', 'blog'].map((name) => ({ name, keys: [`${name}:*`] }));
 
-  test('gets its user one stage after the servers', () => {
-    const inStage = (defaultUser: 'used' | 'open') =>
-      bound({ auth: Auth.fromSecret(undefined, { users, defaultUser }) }, { user: 'shop' });
-    expect(inStage('used')).toEqual(bound({}));
-    expect(inStage('open')).toMatchObject({ REDIS_USERNAME: 'shop' });
+  test("gets the default user's password only if it names no user", () => {
+    const auth = Auth.fromSecret(undefined, { users, defaultUser: 'used' });
+    expect(bound({ auth })).toEqual(bound({}));
+    expect(bound({ auth }, { user: 'shop' })).toEqual(
+      bound({ auth: Auth.fromSecret(undefined, { users }) }, { user: 'shop' }),
+    );
   });
 
   test('must name a valid user from the first stage on', () => {

@@ -114,8 +114,8 @@ describe('the NetworkPolicies of a topology with all components', () => {
     expect(flows(manifest, from).sort()).toEqual([...expected].sort());
   });
 
-  it('the Job that generates the Secret can reach no other pod of the topology', () => {
-    expect(ofParts(flows(manifest, 'secret'))).toEqual([]);
+  it('the Jobs that write Secrets can reach only the agents', () => {
+    expect(ofParts(flows(manifest, 'secret'))).toEqual(['server:8379', 'sentinel:8379']);
   });
 
   const forClients = [...[6379, 8380, 26379].flatMap((port) => [`server:${port}`, `sentinel:${port}`]), ...proxies];

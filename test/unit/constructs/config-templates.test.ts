@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { Auth, Profile, type RedisSentinelProps, Tls } from '../../../src/index.js';
 import type { EngineContainer } from '../../../src/programs/agent/engine/container.js';
 import { Engines } from '../../../src/programs/agent/loop/engines.js';
-import { Accounts, listedUsers } from '../../../src/programs/agent/secrets/accounts.js';
+import { Accounts, userLister } from '../../../src/programs/agent/secrets/accounts.js';
 import type { TlsStore } from '../../../src/programs/agent/secrets/tls-store.js';
 import { UserPasswords } from '../../../src/programs/agent/secrets/user-passwords.js';
 import { testContext } from '../../support/agent/test-context.js';
@@ -23,13 +23,14 @@ async function written(props: RedisSentinelProps, change = (template: string) =>
     .find(({ name }: PlainObject) => name === 'agent')
     .env.filter(({ name }: PlainObject) => /TLS|PLAIN|MASTER_NAME|GATEWAY_PORT/.test(name))
     .map(({ name, value }: PlainObject) => [name, value]);
+  if (!config.data['redis.conf'].includes('<password>')) variables.push(['PASSWORD_FILE', 'none']);
   const context = testContext(SERVERS, Object.fromEntries(variables), { password: PASSWORD });
   const { configDir, runDir, dataDir, tls } = context.settings;
   for (const [file, text] of Object.entries<string>(config.data)) writeFileSync(join(configDir, file), change(text));
   mkdirSync(join(dataDir, 'sentinel'));
 
-  const userPasswords = new UserPasswords(runDir, listedUsers(context.settings));
-  const accounts = new Accounts(context.settings, context.passwords, userPasswords);
+  const userPasswords = new UserPasswords(runDir, userLister(context.settings, context.knownUsers));
+  const accounts = new Accounts(context.settings, context.passwords, context.knownUsers, userPasswords);
   const tlsStore = tls && ({ config: tls } as TlsStore);
   const container = { waitingRun: { token: 'a', version: 'v=8.2.0' }, order() {} } as unknown as EngineContainer;
   const engines = new Engines(

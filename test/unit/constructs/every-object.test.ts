@@ -101,7 +101,7 @@ describe.each(TOPOLOGIES)('a topology $title', ({ objects }: { objects: readonly
     const jobs = ofKind('Job', 'CronJob').map((job) => ({ job, spec: job.spec.jobTemplate?.spec ?? job.spec }));
     for (const { job, spec } of jobs) {
       expect(spec.backoffLimit, titleOf(job)).toBeLessThanOrEqual(6);
-      if (/-(auth-\w{8}|restore-\w{8}|recovery)$/.test(job.metadata.name)) continue;
+      if (/-(auth-\w{8}|user-secrets-\w{8}|restore-\w{8}|recovery)$/.test(job.metadata.name)) continue;
       expect(spec.activeDeadlineSeconds, titleOf(job)).toBeGreaterThan(0);
     }
     for (const cronJob of ofKind('CronJob')) {

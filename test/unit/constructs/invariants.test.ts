@@ -164,9 +164,15 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
       expect(spec.enableServiceLinks).toBe(false);
     }
     for (const { rules, metadata } of all('Role')) {
+      const secrets = { apiGroups: [''], resources: ['secrets'] };
+      const isForUsers = metadata.name.endsWith('-user-secrets');
+      const written = isForUsers ? props.auth?.users?.map(({ name }) => `cache.user.${name}`) : [metadata.name];
       expect(rules).toEqual([
-        { apiGroups: [''], resources: ['secrets'], verbs: ['create'] },
-        { apiGroups: [''], resources: ['secrets'], resourceNames: [metadata.name], verbs: ['get', 'patch'] },
+        { ...secrets, verbs: ['create'] },
+        { ...secrets, resourceNames: written, verbs: ['get', 'patch'] },
+        ...(isForUsers
+          ? [{ ...secrets, resourceNames: expect.not.arrayContaining(['cache-internal-auth']), verbs: ['get'] }]
+          : []),
       ]);
     }
   });
@@ -238,7 +244,9 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     );
     for (const configMap of all('ConfigMap')) {
       // ConfigMaps that other applications refer to by name have no hash, so they must be mutable.
-      expect(configMap.immutable).toBe(/-(client|sidecar|dashboard)$/.test(configMap.metadata.name) ? undefined : true);
+      expect(configMap.immutable).toBe(
+        /-(client|sidecar|dashboard|acl-users)$/.test(configMap.metadata.name) ? undefined : true,
+      );
     }
   });
 
@@ -334,8 +342,8 @@ function ofTopology(spec: PlainObject): boolean {
   );
 }
 
-function secretNames({ servers, sentinels, users = {} }: RedisSentinel['mounts']['secrets']): (string | undefined)[] {
-  return [servers, sentinels, ...Object.values(users)].map((secret) => secret?.name);
+function secretNames({ servers, sentinels, users }: RedisSentinel['mounts']['secrets']): (string | undefined)[] {
+  return [servers, sentinels, ...users.values()].map((secret) => secret?.name);
 }
 
 function matches(selector: Record<string, string> | undefined, pod: PlainObject): boolean {

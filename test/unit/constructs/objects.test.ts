@@ -33,6 +33,7 @@ describe('the names of objects', () => {
       'ConfigMap cache-agent-<hash>',
       'ConfigMap cache-gateway-<hash>',
       ...INTERNAL.map((identity) => identity.replace('-internal', '')),
+      'ConfigMap cache-acl-users',
       ...INTERNAL,
       'Service cache-0',
       'Service cache-1',
@@ -58,6 +59,7 @@ describe('the names of objects', () => {
       'RoleBinding cache-auth',
       'ConfigMap cache-auth-<hash>',
       'Job cache-auth-<hash>',
+      'ConfigMap cache-acl-users',
       ...INTERNAL,
       'Service cache-0',
       'Service cache-1',
@@ -102,7 +104,15 @@ describe('the names of objects', () => {
     const { spec } = synth().one('StatefulSet');
     const names = (list: PlainObject[]) => list.map(({ name }) => name);
     expect(spec.volumeClaimTemplates.map((claim: PlainObject) => claim.metadata.name)).toEqual(['data']);
-    expect(names(spec.template.spec.volumes)).toEqual(['config', 'internal-auth', 'auth', 'users', 'kept', 'run']);
+    expect(names(spec.template.spec.volumes)).toEqual([
+      'config',
+      'internal-auth',
+      'auth',
+      'acl',
+      'users',
+      'kept',
+      'run',
+    ]);
     expect(names(spec.template.spec.initContainers)).toEqual(['agent', 'gateway', 'sentinel']);
     expect(names(spec.template.spec.containers)).toEqual(['redis']);
   });

@@ -3,7 +3,16 @@ import { Deployment } from 'cdk8s-plus-27';
 import { describe, expect, it } from 'vitest';
 import { clientVariables } from '../../../src/constructs/access/client-facts.js';
 import { withoutUnknownDenials } from '../../../src/contract/engine/directives.js';
-import { Auth, Engine, RedisSentinel, type RedisSentinelProps } from '../../../src/index.js';
+import { USER_LIST_KEY, type UserList, userSecretName } from '../../../src/contract/users.js';
+import {
+  Auth,
+  type AuthOptions,
+  Engine,
+  Network,
+  RedisSentinel,
+  type RedisSentinelProps,
+  Tls,
+} from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
 const USERS = [
@@ -18,6 +27,15 @@ const withUsers = (props: RedisSentinelProps = {}) =>
     ...props,
   });
 
+/** Returns the ConfigMap's list of the applications' users. */
+function listOf({ one }: ReturnType<typeof synth>): UserList {
+  return JSON.parse(one('ConfigMap', 'cache-acl-users').data[USER_LIST_KEY]);
+}
+
+function rulesOf(topology: ReturnType<typeof synth>): Record<string, string[]> {
+  return Object.fromEntries(listOf(topology).users.map(({ name, rules }) => [name, rules.split(' ')]));
+}
+
 /** Returns the ACL rules of each user in an ACL file. */
 function rights(config: PlainObject, file: 'users.acl' | 'sentinel-users.acl'): Record<string, string[]> {
   const lines: string[] = config.data[file].trimEnd().split('\n');
@@ -30,8 +48,7 @@ describe('ACL permissions', () => {
   it('start from -@all and contain no passwords', () => {
     const { config } = withUsers({ verification: true });
     for (const file of ['users.acl', 'sentinel-users.acl'] as const) {
-      const { default: ofDefault, 'cli:admin': ofAdmin, ...others } = rights(config, file);
-      expect(ofDefault).toEqual(['off', 'resetpass', '~*', '&*', '+@all']);
+      const { 'cli:admin': ofAdmin, ...others } = rights(config, file);
       expect(ofAdmin).toEqual(['~*', '&*', '+@all']);
       for (const granted of Object.values(others)) {
         expect(granted).toContain('-@all');
@@ -41,7 +58,7 @@ describe('ACL permissions', () => {
   });
 
   it('of applications are as configured, and exclude dangerous commands by default', () => {
-    const { shop, report } = rights(withUsers().config, 'users.acl');
+    const { shop, report } = rulesOf(withUsers());
     const defaults = [
       '-@all',
       '+@all',
@@ -62,9 +79,8 @@ describe('ACL permissions', () => {
     expect(report?.slice(0, 2)).toEqual(['%R~*', '~[^r]*']);
     expect(report).toEqual(rights(synth({ allowHashFieldTtls: true }).config, 'users.acl').default);
     const granted = { keys: ['%R~a:*', 'b'], channels: [], commands: ['+get', '+config|get'] };
-    const { odd } = rights(
-      synth({ allowHashFieldTtls: true, auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...granted }] }) }).config,
-      'users.acl',
+    const { odd } = rulesOf(
+      synth({ allowHashFieldTtls: true, auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...granted }] }) }),
     );
     expect(odd).toEqual(['%R~a:*', '~b', '-@all', '+get', '+config|get', ...unconfined]);
   });
@@ -75,7 +91,7 @@ describe('ACL permissions', () => {
     [['+@all', '+pubsub|numsub', '-pubsub'], '-pubsub +pubsub|numsub -pubsub'],
   ])('with %j include no other subcommand of PUBSUB', (commands, end) => {
     const auth = Auth.fromSecret('x', { users: [{ name: 'odd', keys: ['odd:*'], commands }] });
-    const { odd = [] } = rights(synth({ allowHashFieldTtls: true, auth }).config, 'users.acl');
+    const { odd = [] } = rulesOf(synth({ allowHashFieldTtls: true, auth }));
     expect(odd.slice(-end.split(' ').length).join(' ')).toBe(end);
   });
 
@@ -90,31 +106,103 @@ describe('ACL permissions', () => {
     expect(sentinel(Engine.redis())).not.toContain('+failover');
   });
 
-  it('keep the default user enabled if defaultUser is open or used', () => {
-    for (const defaultUser of ['open', 'used'] as const) {
-      const { config } = withUsers({ auth: Auth.fromSecret(undefined, { users: USERS, defaultUser }) });
-      expect(rights(config, 'users.acl').default).toEqual(
-        rights(synth({ allowHashFieldTtls: true }).config, 'users.acl').default,
+  it.each([
+    [undefined, 'drained'],
+    ['closed', 'closed'],
+    ['open', 'open'],
+    ['used', 'open'],
+  ] as const)('with defaultUser %s leave the default user %s', (defaultUser, state) => {
+    expect(listOf(withUsers({ auth: Auth.fromSecret(undefined, { users: USERS, defaultUser }) })).defaultUser).toBe(
+      state,
+    );
+  });
+});
+
+describe.each([
+  ['generated', (options: AuthOptions) => Auth.generated(options)],
+  ['existing', (options: AuthOptions) => Auth.fromSecret('mine', options)],
+  [
+    'external',
+    (options: AuthOptions) =>
+      Auth.externalSecret({ store: { name: 'vault' }, remoteKey: 'a', property: 'b', ...options }),
+  ],
+])('with a %s Secret', (_, auth) => {
+  const templates = (options: AuthOptions) =>
+    synth({ auth: auth(options), access: { master: true } })
+      .objects.filter(({ kind }) => kind === 'StatefulSet' || kind === 'Deployment')
+      .map(({ spec }) => spec.template);
+
+  it.each<AuthOptions>([
+    { users: [{ name: 'shop' }] },
+    { users: [{ name: 'shop', channels: ['a'], commands: ['+get'] }], defaultUser: 'open' },
+    { users: ['shop', 'constructor'].map((name) => ({ name, keys: [`${name}:*`] })) },
+  ])('the pods are the same as without users: %j', (options) => {
+    expect(templates(options)).toEqual(templates({}));
+  });
+});
+
+describe("a user's own Secret", () => {
+  it('has a valid name that no other user or topology gets', () => {
+    const users = ['a', 'A', 'a.', 'a_', 'a-', 'a-b', 'a_b', 'a.b', 'b', 'user-a', 'user.a', 'constructor'];
+    const names = ['shop', 'shop-user', 'shop-user-a'].flatMap((topology) =>
+      users.map((user) => userSecretName(topology, user)),
+    );
+    expect(new Set(names).size).toBe(names.length);
+    for (const name of names) expect(name).toMatch(/^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/);
+  });
+
+  it.each(['password', 'password.next', 'shop.previous', 'cdk8s-redis-sentinel.owner', 'ca.crt'])(
+    'cannot get its password in the key %s, which has another use',
+    (name) => {
+      const users = ['shop', name].map((one) => ({ name: one, keys: [`${one}:*`] }));
+      expect(() => synth({ auth: Auth.generated({ users }), tls: Tls.fromSecret() })).toThrow(
+        'must have its own Secret key',
       );
-    }
+    },
+  );
+
+  function secretsOfWorker(namespace: string, options: object, props: RedisSentinelProps = {}) {
+    const chart = new Chart(new App(), 'chart', { namespace: 'caches' });
+    const auth = Auth.generated({ users: [{ name: 'data' }] });
+    const network = Network.clients({ namespaces: ['data'] });
+    const cache = new RedisSentinel(chart, 'cache', { name: 'cache', auth, network, tls: Tls.fromSecret(), ...props });
+    cache.bind(
+      new Deployment(chart, 'worker', { metadata: { namespace }, containers: [{ image: 'worker:1' }] }),
+      options,
+    );
+    const { volumes } = chart.toJson().find(({ kind }) => kind === 'Deployment').spec.template.spec;
+    return volumes.flatMap(({ secret }: PlainObject) => (secret ? `${secret.secretName}/${secret.items[0].key}` : []));
+  }
+
+  it.each([{}, { sidecar: true }])('is all that a workload in another namespace needs: %j', (options) => {
+    expect(() => secretsOfWorker('data', options)).toThrow(
+      "Copy the Secret 'cache.user.data', which has only this user's password and the CA",
+    );
+    expect(secretsOfWorker('data', { ...options, secret: 'copy' }).sort()).toEqual(['copy/ca.crt', 'copy/data']);
+  });
+
+  it('holds back the pods in the same namespace until it exists', () => {
+    expect(secretsOfWorker('caches', {})).toContain('cache.user.data/cdk8s-redis-sentinel.owner');
+  });
+
+  it('does not exist without Jobs, so the advice is to copy single keys', () => {
+    const props = { internalSecret: 'mine', auth: Auth.fromSecret('all', { users: [{ name: 'data' }] }) };
+    expect(secretsOfWorker('caches', {}, props)).toEqual(['all/data', 'cache-tls/ca.crt']);
+    expect(() => secretsOfWorker('data', {}, props)).toThrow("with only the key 'data' of that Secret");
+    expect(() => secretsOfWorker('data', { secret: 'copy' }, props)).toThrow(
+      "with only the key 'ca.crt' of that Secret",
+    );
   });
 });
 
 describe('passwords of users', () => {
   it('are mounted only in the agent, and the verification Job gets only its own', () => {
-    const { one } = withUsers({ verification: true });
+    const { one, all } = withUsers({ verification: true });
     const { spec } = one('StatefulSet', 'cache').spec.template;
     const users = spec.volumes.find(({ name }: PlainObject) => name === 'users');
     expect(users.projected).toEqual({
       defaultMode: 0o440,
       sources: [
-        {
-          secret: {
-            name: 'cache-auth',
-            optional: true,
-            items: [{ key: 'shop', path: 'shop' }],
-          },
-        },
         { secret: { name: 'report-redis', optional: true, items: [{ key: 'password', path: 'report' }] } },
         {
           secret: {
@@ -129,9 +217,10 @@ describe('passwords of users', () => {
       [...spec.initContainers, ...spec.containers]
         .filter(({ volumeMounts = [] }: PlainObject) => volumeMounts.some(({ name }: PlainObject) => name === volume))
         .map(({ name }: PlainObject) => name);
-    for (const volume of ['internal-auth', 'auth', 'users', 'kept']) expect(withMount(volume)).toEqual(['agent']);
+    for (const volume of ['internal-auth', 'auth', 'acl', 'users', 'kept'])
+      expect(withMount(volume)).toEqual(['agent']);
     expect(withMount('exporter')).toEqual(['agent', 'exporter']);
-    const job = one('Job');
+    const job = all('Job').find(({ metadata }) => metadata.name.startsWith('cache-verify-'));
     const [secret] = job.spec.template.spec.volumes.flatMap(({ secret }: PlainObject) => secret ?? []);
     expect(secret).toMatchObject({
       secretName: 'cache-internal-auth',
@@ -242,8 +331,10 @@ it.each<[string, RedisSentinelProps, boolean]>([
   ['allowHashFieldTtls', { allowHashFieldTtls: true }, true],
   ['Valkey', { engine: Engine.valkey() }, true],
 ])('HEXPIRE is denied unless it is safe or was asked for: %s', (_, props, isAllowed) => {
-  const users = rights(synth(props).config, 'users.acl');
-  expect((users.shop ?? users.default)?.includes('-hexpire')).toBe(!isAllowed);
+  const topology = synth(props);
+  expect((rulesOf(topology).shop ?? rights(topology.config, 'users.acl').default)?.includes('-hexpire')).toBe(
+    !isAllowed,
+  );
 });
 
 it.each([

@@ -26,7 +26,7 @@ const VARIABLE_PROPS: readonly (readonly [variable: RegExp, prop: string])[] = [
   [/^RECEIVE$/, 'migrateFrom'],
   [/^RESTORE$/, 'restore'],
   [/^STANDBY$/, 'standbyOf'],
-  [/^((SENTINEL_)?PASSWORD_FILE|USERS_DIR)$/, 'auth'],
+  [/^((SENTINEL_)?PASSWORD_FILE|USERS_DIR|ACL_DIR)$/, 'auth'],
   [/^INTERNAL_PASSWORD_FILE$/, 'internalSecret'],
   [/^TLS_(DIR|CLIENTS|TRANSITION)$/, 'tls'],
 ];

@@ -24,6 +24,7 @@ import { addCertificate, tlsSecretOf } from '../../tls/tls.js';
 import { sentinelUsers, serverUsers } from '../acl.js';
 import { aclPropsOf, agentFacts, generatesInternalSecret, hasGateway, sentinelPods, serverPods } from '../members.js';
 import type { TopologySettings } from '../settings.js';
+import { addUserList, addUserSecrets } from './users.js';
 
 /** The input of every function that adds a part of a topology. */
 export interface TopologyContext {
@@ -94,17 +95,21 @@ export function addMounts(context: TopologyContext): Mounts {
   const configMapNames = addConfig(context);
   const listed = listedUsers(settings.name, auth);
   const jobImage = auth.source.kind === 'generated' ? auth.source.image : undefined;
+  const image = mirrored(settings.registry, jobImage) ?? settings.images.node;
   const { secrets } = new Password(scope, 'Password', {
     ...part,
     auth,
     listed,
-    image: mirrored(settings.registry, jobImage) ?? settings.images.node,
+    image,
     resources: resources.jobs,
   });
-  const users = Object.fromEntries(listed.map(({ name, secret }) => [name, secret]));
+  addUserList(scope, settings, part);
+  addUserSecrets(scope, settings, part, image);
+  const elsewhere = listed.filter(({ secret }) => secret.name !== secrets.servers?.name);
+  const users = new Map(elsewhere.map(({ name, secret }) => [name, secret]));
   const internal = addInternalSecret(context);
-  users[VERIFICATION_USER] = { name: internal.name, key: VERIFICATION_USER };
-  if (settings.backup) users[BACKUP_USER] = addBackupPassword(context);
+  users.set(VERIFICATION_USER, { name: internal.name, key: VERIFICATION_USER });
+  if (settings.backup) users.set(BACKUP_USER, addBackupPassword(context));
   if (tls) addCertificate(scope, { ...part, tls, dnsNames: tlsNames(settings), ipAddresses: tlsAddresses(settings) });
   return {
     configMapNames,

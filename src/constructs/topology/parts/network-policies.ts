@@ -1,3 +1,4 @@
+import { AGENT_PORT } from '../../../contract/ports.js';
 import { proxyEgress, proxyListeners } from '../../access/proxies.js';
 import { EXTERNAL_LISTENERS } from '../../access/services.js';
 import { AGENT_LISTENERS, ENGINE_LISTENERS } from '../../agent/containers.js';
@@ -7,7 +8,7 @@ import {
   TopologyNetworkPolicy,
   type TopologyNetworkPolicyProps,
 } from '../../network/topology-network-policy.js';
-import { generatesInternalSecret, hasFeeders } from '../members.js';
+import { generatesInternalSecret, hasFeeders, hasUserSecrets } from '../members.js';
 import type { TopologyContext } from './context.js';
 
 const MEMBER_LISTENERS: readonly Listener[] = [...ENGINE_LISTENERS, ...AGENT_LISTENERS];
@@ -44,6 +45,7 @@ export function addCorePolicies(context: TopologyContext): TopologyNetworkPolicy
     components: ['server', 'sentinel'],
     listens: [
       ...MEMBER_LISTENERS,
+      ...(hasUserSecrets(settings) ? [{ port: AGENT_PORT, audience: ['secret'] as const }] : []),
       ...(settings.metrics.exporter ? EXPORTER_LISTENERS : []),
       ...(settings.access.external ? EXTERNAL_LISTENERS : []),
     ],

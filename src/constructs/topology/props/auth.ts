@@ -15,9 +15,11 @@ import { reference } from '../../schema/props-check.js';
 import { duration, seconds } from '../../schema/quantities.js';
 import { choice, count, flag, required, text } from '../../schema/value-kind.js';
 import { isWithin, objectNameRules, secretRules, type Violation, violation } from '../../schema/violation.js';
+import { tlsSecretOf } from '../../tls/tls.js';
 import { nodeImageRules } from './engine.js';
 import type { NamingSettings } from './naming.js';
 import type { NetworkSettings } from './network.js';
+import type { TlsSettings } from './tls.js';
 import { userKeys, userRules } from './users.js';
 
 /** The props for authentication. */
@@ -130,12 +132,14 @@ export function resolveAuth({ auth, internalSecret, allowInsecureAuth }: AuthPro
 }
 
 /** Validates the authentication settings. Error messages never include a password. */
-export function* authRules(settings: AuthSettings & NamingSettings & NetworkSettings): Generator<Violation> {
+export function* authRules(
+  settings: AuthSettings & NamingSettings & NetworkSettings & TlsSettings,
+): Generator<Violation> {
   const { source, sentinels } = settings.auth;
   yield* unauthenticatedAccessRules(settings);
   yield* internalSecretRules(settings);
   yield* secretNameCollisionRules(settings);
-  yield* userRules(settings.auth, settings.name);
+  yield* userRules(settings.auth, settings.name, settings.tls && tlsSecretOf(settings.name, settings.tls).keys.ca);
   if (sentinels?.secret) yield* secretRules(sentinels.secret, ['auth', 'sentinels', 'secret']);
   switch (source.kind) {
     case 'none':

@@ -1,4 +1,6 @@
 import { MARK_KEY } from '../../../contract/agent-keys.js';
+import { OWNER_KEY } from '../../../contract/names.js';
+import { rotationKeys } from '../../../contract/users.js';
 import { type ApplicationUser, type Auth, type AuthOptions, DEFAULT_USERS, RESERVED_USERS } from '../../auth/auth.js';
 import {
   allowsWritingMark,
@@ -8,6 +10,7 @@ import {
   parseKeyPattern,
 } from '../../auth/control-names.js';
 import { listedUsers, secretsOf } from '../../auth/password.js';
+import type { NamedSecret } from '../../kube/reference.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { nearest } from '../../schema/nearest.js';
 import { choice, listOf, required, text } from '../../schema/value-kind.js';
@@ -48,7 +51,8 @@ const CATEGORIES = [
   ...['transaction', 'write', 'bloom', 'cuckoo', 'cms', 'topk', 'tdigest', 'search', 'timeseries', 'json', 'vectorset'],
 ];
 
-export function* userRules(auth: Auth, topology: string): Generator<Violation> {
+/** @param caKey the key of the CA certificates, which each user's own Secret has beside the password */
+export function* userRules(auth: Auth, topology: string, caKey?: string): Generator<Violation> {
   const { users, defaultUser, source, sentinels } = auth;
   if (users === undefined) {
     if (defaultUser !== undefined) {
@@ -100,7 +104,7 @@ export function* userRules(auth: Auth, topology: string): Generator<Violation> {
       };
     }
   }
-  yield* uniquenessRules(auth, users, topology);
+  yield* uniquenessRules(auth, users, topology, caKey);
   yield* overlapRules(users);
 }
 
@@ -234,11 +238,18 @@ function* commandRules(rule: string, path: Violation['path']): Generator<Violati
   }
 }
 
-function* uniquenessRules(auth: Auth, users: readonly ApplicationUser[], topology: string): Generator<Violation> {
+function* uniquenessRules(
+  auth: Auth,
+  users: readonly ApplicationUser[],
+  topology: string,
+  caKey?: string,
+): Generator<Violation> {
   const names = new Set<string>();
   const taken = new Map<string, string>();
   const { servers } = secretsOf(topology, auth);
-  if (servers) taken.set(`${servers.name}/${servers.key}`, "the topology's own password");
+  if (servers) {
+    for (const place of placesOf(servers)) taken.set(place, "the topology's own password");
+  }
   for (const [index, { name, secret }] of listedUsers(topology, auth).entries()) {
     const path = ['auth', 'users', index];
     if (names.has(name)) {
@@ -251,16 +262,23 @@ function* uniquenessRules(auth: Auth, users: readonly ApplicationUser[], topolog
       continue;
     }
     names.add(name);
-    const place = `${secret.name}/${secret.key}`;
-    const other = taken.get(place);
-    if (other !== undefined) {
+    taken.set(`${secret.name}/${OWNER_KEY}`, "the topology's name");
+    if (caKey) taken.set(`${secret.name}/${caKey}`, "the CA in the user's own Secret");
+    const places = placesOf(secret);
+    const place = places.find((one) => taken.has(one));
+    if (place !== undefined) {
       yield violation(
         [...path, ...(users[index]?.secret ? ['secret'] : ['name'])],
         `The password of the user '${name}' must have its own Secret key`,
         place,
-        `Choose another key or another Secret. This key already holds ${other}.`,
+        `Choose another key or another Secret. This key already holds ${taken.get(place)}.`,
       );
     }
-    taken.set(place, `the password of the user '${name}'`);
+    for (const one of places) taken.set(one, `the password of the user '${name}'`);
   }
+}
+
+/** Returns `SECRET/KEY` for a password, and for the two keys that its rotation uses. */
+function placesOf({ name, key }: NamedSecret): string[] {
+  return [key, ...Object.values(rotationKeys(key))].map((one) => `${name}/${one}`);
 }

@@ -66,6 +66,8 @@ export interface AgentSettings extends Policy {
   readonly passwordsDir: string;
   /** The directory with the password files of users that have their own Secret. */
   readonly usersDir: string;
+  /** The directory with the list of the applications' users, and all keys of the topology's Secret. */
+  readonly aclDir: string;
 }
 
 export interface AgentTlsSettings {
@@ -147,6 +149,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
     exporter: exporter(read),
     tls: tls(read),
     usersDir: read.path('USERS_DIR'),
+    aclDir: read.path('ACL_DIR'),
     configDir: read.path('CONFIG_DIR'),
     dataDir: read.path('DATA_DIR'),
     runDir: read.path('RUN_DIR'),

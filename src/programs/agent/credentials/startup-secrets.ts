@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { log, type WaitTracker } from '../report/log.js';
 import { isValidFor, readCertificate } from '../secrets/certificate.js';
+import type { KnownUsers } from '../secrets/known-users.js';
 import { type MountedPassword, Passwords, readSecret } from '../secrets/passwords.js';
 import { certificateRequirements, dialsTls, TlsStore } from '../secrets/tls-store.js';
 import type { UserPasswords } from '../secrets/user-passwords.js';
@@ -17,32 +18,37 @@ const NO_INTERNAL_SECRET =
   "the internal password is missing. Create the Secret of internalSecret (NAME-internal-auth by default) with the keys 'password' and 'verification'. With standbyOf, copy it from the other site";
 
 /** Waits for the passwords of the default user, so that a pod to which no application can log in does not become ready. */
-export async function awaitDefaultUser(userPasswords: UserPasswords, waiting: WaitTracker): Promise<void> {
-  for (const { id, file } of userPasswords.users.filter(({ name }) => name === 'default')) {
-    await awaitSecret(file, NO_SECRET, waiting, ({ value }) => value ?? userPasswords.hashesOf(id)[0]);
-  }
-}
-
-export function awaitInternalPassword(settings: AgentSettings, waiting: WaitTracker): Promise<Passwords> {
-  const load = (secret: MountedPassword) => Passwords.load(settings.passwordsDir, secret);
-  return awaitSecret(settings.internalPasswordFile, NO_INTERNAL_SECRET, waiting, load);
-}
-
-/** Reads a mounted Secret until `use` returns a result. */
-async function awaitSecret<T>(
-  file: string,
-  ifMissing: string,
+export async function awaitDefaultUser(
+  knownUsers: KnownUsers,
+  userPasswords: UserPasswords,
   waiting: WaitTracker,
-  use: (secret: MountedPassword) => T | undefined,
-): Promise<T> {
+): Promise<void> {
   for (;;) {
-    const secret = readSecret(file);
-    const result = use(secret);
-    if (result !== undefined) return result;
-    if (secret.missing) waiting.set('agent', ifMissing);
-    else waiting.set('agent', `password: ${secret.fault}`, 'error');
-    await sleep(SECRET_RETRY_MS);
+    // A change during the wait can name another key, or disable the default user.
+    knownUsers.refresh();
+    const unusable = userPasswords.users
+      .filter(({ id, name }) => name === 'default' && userPasswords.hashesOf(id).length === 0)
+      .map(({ file }) => readSecret(file))
+      .find(({ value }) => value === undefined);
+    if (!unusable) return;
+    await waitForSecret(unusable, NO_SECRET, waiting);
   }
+}
+
+export async function awaitInternalPassword(settings: AgentSettings, waiting: WaitTracker): Promise<Passwords> {
+  for (;;) {
+    const secret = readSecret(settings.internalPasswordFile);
+    const passwords = Passwords.load(settings.passwordsDir, secret);
+    if (passwords) return passwords;
+    await waitForSecret(secret, NO_INTERNAL_SECRET, waiting);
+  }
+}
+
+/** Reports why a mounted Secret cannot be used, and waits until it is time to read it again. */
+function waitForSecret({ missing, fault }: MountedPassword, ifMissing: string, waiting: WaitTracker): Promise<void> {
+  if (missing) waiting.set('agent', ifMissing);
+  else waiting.set('agent', `password: ${fault}`, 'error');
+  return sleep(SECRET_RETRY_MS);
 }
 
 /**

@@ -1,22 +1,16 @@
 import { isIP } from 'node:net';
-import {
-  CONNECTION_TEST_TIMEOUT_MS,
-  type ConnectionTest,
-  type PasswordTest,
-} from '../../../contract/connection-test.js';
+import { CONNECTION_TEST_TIMEOUT_MS, type ConnectionTest } from '../../../contract/connection-test.js';
 import { RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
 import { ask } from '../../../redis/connection.js';
 import { type Endpoint, formatAddress } from '../../../redis/endpoint.js';
-import { derivedPassword, internalLogin, TEST_AUTH } from '../../../redis/internal-users.js';
+import { internalLogin } from '../../../redis/internal-users.js';
 import { describe, type Outcome } from '../../../redis/outcome.js';
 import { reportedAddress } from '../../../redis/sentinel.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { AGENT_LIMITS } from '../connections/link.js';
-import { listedUsers } from '../secrets/accounts.js';
 import { readCertificate } from '../secrets/certificate.js';
-import { Passwords, readSecret } from '../secrets/passwords.js';
+import { Passwords } from '../secrets/passwords.js';
 import { certificateRequirements, dialsTls } from '../secrets/tls-store.js';
-import { type ListedUser, UserPasswords } from '../secrets/user-passwords.js';
 
 /**
  * Tests whether this pod can connect to each member's Service, to the master that each Sentinel reports, and to
@@ -81,54 +75,4 @@ export function tlsOptions(settings: AgentSettings): Endpoint['tls'] {
   const { value, fault } = readCertificate(settings.tls.dir, certificateRequirements(settings, settings.tls));
   if (!value) throw new Error(`tls: ${fault}`);
   return { ca: value.ca, cert: value.cert, key: value.key, checkServerIdentity: () => undefined };
-}
-
-/**
- * Tries a password for every user on this pod's server and Sentinel, each on a new connection.
- * @throws Error if a process neither accepts nor refuses a login, or if a new pod could not use a mounted Secret
- */
-export async function testPassword(settings: AgentSettings, password: string): Promise<PasswordTest> {
-  const { internalPasswordFile, passwordsDir } = settings;
-  const users = listedUsers(settings);
-  const files = [internalPasswordFile, ...users.map(({ file }) => file)];
-  const mounted = files.map((file) => {
-    const { value, fault } = readSecret(file);
-    if (value === undefined) throw new Error(`A new pod could not use ${file}: ${fault}.`);
-    return value;
-  });
-  const stored = Passwords.load(passwordsDir, {});
-  const userPasswords = new UserPasswords(passwordsDir, users);
-  return {
-    acceptedFor: await acceptingUsers(settings, users, password),
-    isCurrent: mounted.includes(password) || stored?.used === password,
-    isRotating: stored?.accepted !== undefined || users.some(({ id }) => userPasswords.hashesOf(id).length > 1),
-  };
-}
-
-async function acceptingUsers(
-  settings: AgentSettings,
-  users: readonly ListedUser[],
-  password: string,
-): Promise<string[]> {
-  const { local: host, hasServer, hasSentinel, serverPort, sentinelPort } = settings;
-  const tls = tlsOptions(settings);
-  const accepted = new Set<string>();
-  for (const port of [...(hasServer ? [serverPort] : []), ...(hasSentinel ? [sentinelPort] : [])]) {
-    const accepts = async (user: string, tried: string) => {
-      const outcome = await ask(
-        { host, port, tls },
-        [TEST_AUTH, user, tried],
-        CONNECTION_TEST_TIMEOUT_MS,
-        AGENT_LIMITS,
-      );
-      if (outcome.kind === 'reply') return true;
-      if (outcome.kind === 'denied' && outcome.message.startsWith('WRONGPASS')) return false;
-      throw new Error(`The login on port ${port} could not be tested: ${describe(outcome)}.`);
-    };
-    const part = port === sentinelPort ? 'sentinel' : 'server';
-    for (const { name, parts } of users)
-      if (parts.includes(part) && (await accepts(name, password))) accepted.add(name);
-    if (await accepts('agent', derivedPassword(password, 'agent'))) accepted.add('agent');
-  }
-  return [...accepted];
 }

@@ -41,14 +41,20 @@ export class WorkloadMonitor {
   private run?: string;
   /** The permissions of each user in the first reading of a process. The server rewrites the template's rules, and may reorder them. */
   private readonly firstPermissions = new Map<string, string>();
+  /** The update of the users after which `firstPermissions` were read. */
+  private comparedUpdate?: object;
   private readonly readings = new Periodic(READING_INTERVAL_MS);
   private refreshing?: Promise<unknown>;
   private refreshedAt = -Infinity;
 
-  /** @param shouldAcceptWrites whether the server is a master whose writes the agent has not paused */
+  /**
+   * @param shouldAcceptWrites whether the server is a master whose writes the agent has not paused
+   * @param usersUpdate returns an object that identifies the agent's last update of the users, unless another is due
+   */
   constructor(
     private readonly context: TaskContext,
     private readonly shouldAcceptWrites: () => boolean,
+    private readonly usersUpdate: () => object | undefined,
   ) {}
 
   /** Takes a reading if one is due, and returns the time of the next one. */
@@ -101,7 +107,7 @@ export class WorkloadMonitor {
     const { run } = context.observed.server;
     if (!link || run === undefined) return;
     try {
-      this.runtimeChanges = await readRuntimeChanges(link, context.settings.runDir, run);
+      this.runtimeChanges = await readRuntimeChanges(link, context.settings.runDir, run, context.knownUsers);
     } catch (error) {
       context.log(errorEvent(`volume: ${(error as Error).message}`));
     }
@@ -109,8 +115,11 @@ export class WorkloadMonitor {
 
   private async readUsers(): Promise<void> {
     const { userPasswords } = this.context;
+    const update = this.usersUpdate();
     const outcome = await this.link?.request(['ACL', 'LIST'], TEST_WRITE_TIMEOUT_MS);
     if (outcome?.kind !== 'reply' || !isList(outcome.reply)) return;
+    if (update !== this.comparedUpdate) this.firstPermissions.clear();
+    this.comparedUpdate = update;
     // The agent itself removes `LOAD_SELECTOR`.
     const users = outcome.reply.map((line) =>
       String(line)
@@ -119,7 +128,8 @@ export class WorkloadMonitor {
     );
     // A migration from this topology revokes the write permissions. The advice to undo the change would lift that fence.
     const isMigrating = users.some(([, user]) => user?.startsWith(USER_PREFIX));
-    const listed = isMigrating ? [] : userPasswords.users.filter(({ parts }) => parts.includes('server'));
+    const isUpdating = update === undefined || update !== this.usersUpdate();
+    const listed = isMigrating || isUpdating ? [] : userPasswords.users.filter(({ parts }) => parts.includes('server'));
     this.changedUsers = listed.flatMap(({ id, name }) => {
       const rules = users.find(([, user]) => user === name)?.slice(2);
       const change = this.changeOf(name, rules, userPasswords.hashesOf(id));

@@ -62,7 +62,7 @@ export function createEndpoints(
       return reason ?? (listener?.isOpen === false ? LISTENER_CLOSED : undefined);
     },
     incarnation: () => running()?.incarnation,
-    switchover: () => running()?.context,
+    context: () => running()?.context,
     refresh: (timeoutMs) =>
       Promise.race([
         Promise.all([volume?.refresh(), running()?.tasks.workload?.refresh()]),
@@ -116,6 +116,7 @@ export function createEndpoints(
         }),
         ...(agent.tasks.renewal && { certificate: agent.tasks.renewal.status }),
         passwords: agent.tasks.passwordStates,
+        users: agent.tasks.userUpdates.status,
         settingChanges: facts.settingChanges,
         needs,
         known: {

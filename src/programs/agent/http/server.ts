@@ -4,6 +4,7 @@ import { type AgentStatus, formatAgentStatus } from '../../../contract/agent-sta
 import { isSameSignature, signOrder, signSwitchover } from '../../../contract/order-signature.js';
 import { INCARNATION_PATH, MAX_ORDER_BYTES, type OrderReply, SIGNATURE_HEADER } from '../../../contract/receiving.js';
 import { SWITCHOVER_PATH } from '../../../contract/switchover.js';
+import { USERS_PATH } from '../../../contract/users.js';
 import { VERIFICATION_USER } from '../../../redis/internal-users.js';
 import { within } from '../../../redis/timer.js';
 import {
@@ -18,6 +19,7 @@ import {
 import type { AgentContext } from '../agent-context.js';
 import { listenHostOf } from '../config/agent-settings.js';
 import type { ActivePasswords } from '../config/config-files.js';
+import { serveUsers, type UsersEndpoint } from '../credentials/user-exchange.js';
 import { parseSwitchoverRequest, storeSwitchoverRequest } from '../election/switchover-request.js';
 import { TEST_WRITE_TIMEOUT_MS } from '../health/workload.js';
 import type { IncarnationEndpoint } from '../receiving/incarnation.js';
@@ -27,7 +29,7 @@ import { type NotReady, READINESS, type ReadinessKind } from '../state/readiness
 
 /**
  * The agent's HTTP endpoints. No endpoint returns a secret. All are read-only, except for signed `POST` requests to
- * `/incarnation` and `/switchover`.
+ * `/incarnation`, `/switchover` and `/users`.
  */
 export interface AgentEndpoints {
   /** Returns why the agent should be restarted, or undefined if it is healthy. */
@@ -38,8 +40,8 @@ export interface AgentEndpoints {
   readyz(of: ReadinessKind): NotReady | undefined;
   /** Returns what the `/incarnation` handler needs, or undefined until the agent has started. */
   incarnation(): IncarnationEndpoint | undefined;
-  /** Returns what the `/switchover` handler needs, or undefined until the agent has started. */
-  switchover(): SwitchoverEndpoint | undefined;
+  /** Returns what the `/switchover` and `/users` handlers need, or undefined until the agent has started. */
+  context(): (SwitchoverEndpoint & UsersEndpoint) | undefined;
   /** Measures the workload and the volume again. Resolves when that is done, or after `timeoutMs`. */
   refresh(timeoutMs: number): Promise<unknown>;
   metrics(): string;
@@ -62,13 +64,14 @@ const STATUS_WAIT_MS = TEST_WRITE_TIMEOUT_MS + 100;
 /** Starts the agent's HTTP server. Rejects if it cannot listen. */
 export function serveEndpoints({ port, bind, endpoints, longPolls, certificate }: HttpProps): Promise<Server> {
   const incarnation = (exchange: HttpExchange) => serveIncarnation(exchange, endpoints.incarnation(), longPolls);
-  const switchover = ({ request }: HttpExchange) => serveSwitchover(request, endpoints.switchover());
+  const switchover = ({ request }: HttpExchange) => serveSwitchover(request, endpoints.context());
+  const users = ({ request }: HttpExchange) => serveUsers(request, endpoints.context());
   const status = () => ({ status: 200, body: formatAgentStatus(endpoints.status()), contentType: 'application/json' });
   return serveHttp({
     port,
     host: listenHostOf(bind),
     certificate,
-    signedPost: { [INCARNATION_PATH]: incarnation, [SWITCHOVER_PATH]: switchover },
+    signedPost: { [INCARNATION_PATH]: incarnation, [SWITCHOVER_PATH]: switchover, [USERS_PATH]: users },
     get: {
       [INCARNATION_PATH]: incarnation,
       '/livez': () => probeReply(endpoints.livez()),

@@ -6,7 +6,7 @@ import { sentinelEvents } from '../connections/subscription.js';
 import type { TaskContext } from '../connections/task-context.js';
 import { ExporterPasswords } from '../credentials/exporter-passwords.js';
 import { PasswordRotation } from '../credentials/password-rotation.js';
-import { UserPasswordRotation } from '../credentials/user-password-rotation.js';
+import { UserUpdates } from '../credentials/user-updates.js';
 import { ExitWatch } from '../engine/exit-watch.js';
 import { SnapshotConversion } from '../engine/snapshot-conversion.js';
 import { ClockSkewMonitor } from '../health/clock-skew.js';
@@ -64,14 +64,14 @@ export class BackgroundTasks implements PeriodicTask {
   readonly fragmentationGuard?: FragmentationGuard;
   /** Reads the server's memory, clients and traffic. Undefined in a pod without a server. */
   readonly workload?: WorkloadMonitor;
-  /** Password rotation for users that have their own Secret. */
-  readonly userPasswordRotation: UserPasswordRotation;
+  /** Applies changes of the applications' users and their passwords. */
+  readonly userUpdates: UserUpdates;
   readonly settingsGuard: SettingsGuard;
   private readonly driver: Driver<RespQuery>;
   private readonly tasks: readonly PeriodicTask[];
 
   constructor(context: TaskContext, parts: TaskDependencies) {
-    const { settings, plan, tlsStore, userPasswords, passwords, transport, log } = context;
+    const { settings, plan, tlsStore, passwords, transport, log } = context;
     const { driver, lifecycle, executor, sentinelOrders } = parts;
     const { redis, volume } = lifecycle;
     this.driver = driver;
@@ -81,14 +81,18 @@ export class BackgroundTasks implements PeriodicTask {
       (reason, seenAt) =>
         driver.requestRestart(task, reason, seenAt);
     this.renewal = tlsStore && new CertificateRenewal(context, tlsStore, requestRestartFor('tls'));
-    this.userPasswordRotation = new UserPasswordRotation(context, userPasswords);
+    this.userUpdates = new UserUpdates(context);
     if (plan.hasSentinel)
       this.staleEntries = new StaleEntriesDriver(new LocalSentinelEntries(context, requestRestartFor('entries')));
     if (plan.hasServer) {
       this.clockSkew = new ClockSkewMonitor(context, transport.servers);
       this.memoryLimit = new MemoryLimitMonitor(context, settings.memory, redis);
       this.fragmentationGuard = new FragmentationGuard(context);
-      this.workload = new WorkloadMonitor(context, () => this.shouldAcceptWrites);
+      this.workload = new WorkloadMonitor(
+        context,
+        () => this.shouldAcceptWrites,
+        () => this.userUpdates.serverUpdate,
+      );
     }
     this.settingsGuard = new SettingsGuard(context, {
       requestRestart: requestRestartFor('settings'),
@@ -112,7 +116,7 @@ export class BackgroundTasks implements PeriodicTask {
     const tasks: (PeriodicTask | undefined | false)[] = [
       sentinelEvents(context, () => driver.peers.expireNearest()),
       this.passwordRotation,
-      this.userPasswordRotation,
+      this.userUpdates,
       new ExporterPasswords(settings, passwords, log),
       this.renewal,
       settings.gatewayPort !== undefined && new RelayAccessWriter(context),
@@ -139,7 +143,7 @@ export class BackgroundTasks implements PeriodicTask {
 
   /** The rotation state of each password, for the status report. */
   get passwordStates(): Readonly<Record<string, PasswordStatus>> {
-    return { 'internal users': this.passwordRotation.status, ...this.userPasswordRotation.states };
+    return Object.fromEntries([['internal users', this.passwordRotation.status], ...this.userUpdates.states]);
   }
 
   tick(now: number): number {

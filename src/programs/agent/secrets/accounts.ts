@@ -1,14 +1,16 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { MODULE_LOOKUPS } from '../../../contract/users.js';
 import { derivedPassword, INTERNAL_USERS, type InternalUser } from '../../../redis/internal-users.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import type { ActivePasswords, ProcessAuth } from '../config/config-files.js';
 import type { PasswordProcess } from '../state/observed-state.js';
+import { KnownUsers } from './known-users.js';
 import { hashOf, readSecret } from './passwords.js';
 import type { ListedUser, UserPasswords } from './user-passwords.js';
 
-/** The ACL templates in the configuration directory. They list users and permissions, but no passwords. */
+/** The ACL templates in the configuration directory. They list the default user and the topology's own users, without passwords. */
 const ACL_TEMPLATES: Readonly<Record<PasswordProcess, string>> = {
   server: 'users.acl',
   sentinel: 'sentinel-users.acl',
@@ -21,7 +23,16 @@ const ACL_TEMPLATES: Readonly<Record<PasswordProcess, string>> = {
  */
 export const LOAD_SELECTOR = '(~* +@write)';
 
-type AccountSettings = Pick<AgentSettings, 'configDir' | 'usersDir' | 'passwordFile' | 'sentinelPassword'>;
+/**
+ * The rules with which an application's user starts on a server. A rule that the engine rejects would keep the server
+ * from starting, so the agent sends the user's own rules to the running server, long before that server gets its role.
+ */
+export const NO_DATA_ACCESS = '-@all +@connection -@admin -@dangerous +info +role';
+
+type AccountSettings = Pick<
+  AgentSettings,
+  'configDir' | 'usersDir' | 'aclDir' | 'passwordsDir' | 'passwordFile' | 'sentinelPassword'
+>;
 
 interface UserTemplate {
   readonly name: string;
@@ -47,30 +58,37 @@ export class Accounts {
     private readonly settings: AccountSettings,
     /** The internal password, from which the passwords of the internal users are derived. */
     private readonly passwords: ActivePasswords,
+    private readonly knownUsers: KnownUsers,
     private readonly userPasswords: UserPasswords,
   ) {}
+
+  /** The default user's rules for `MODULE_LOOKUPS`, which are left out of `redis.conf`. */
+  get defaultLookups(): string[] {
+    return defaultRules(this.settings, 'server').split(' ').filter(isLookup);
+  }
 
   /**
    * The logins for `redis.conf`.
    * @param rules ACL rules that are added to the permissions of all users
    */
   serverAuth(rules: readonly string[]): ProcessAuth {
-    const userLines = templatesOf(this.settings, 'server').map((user) =>
+    const userLines = this.usersOf('server').map((user) =>
       [this.userLine('server', user), ...rules, ...(user.name === 'default' ? [LOAD_SELECTOR] : [])].join(' '),
     );
     const file = this.userPasswords.find('server', 'default')?.file;
     // The `user` line overrides `requirepass`, so the stored passwords stay valid if the Secret has become unusable.
-    return { password: file && (readSecret(file).value ?? randomBytes(32).toString('hex')), userLines };
+    const password = (file && readSecret(file).value) ?? randomBytes(32).toString('hex');
+    return { password: this.settings.passwordFile && password, userLines };
   }
 
   /** The logins for `sentinel.conf`. That file is on the volume, so it has only the hashes of these passwords. */
   sentinelAuth(): ProcessAuth {
-    return { userLines: templatesOf(this.settings, 'sentinel').map((user) => this.userLine('sentinel', user)) };
+    return { userLines: this.usersOf('sentinel').map((user) => this.userLine('sentinel', user)) };
   }
 
   /** The command that removes `LOAD_SELECTOR`. It must not be sent until the server has loaded its data. */
   afterLoadCommand(): string[] {
-    const { permissions = '' } = templatesOf(this.settings, 'server').find(({ name }) => name === 'default') ?? {};
+    const permissions = defaultRules(this.settings, 'server');
     return ['ACL', 'SETUSER', 'default', 'clearselectors', ...(permissions.match(/\(.*?\)/g) ?? [])];
   }
 
@@ -81,15 +99,38 @@ export class Accounts {
     );
   }
 
-  /** The command that sets the current passwords of a user that has its own Secret. */
-  userPasswordCommand({ id, name }: ListedUser): string[] {
-    return setUser(name, this.userPasswords.hashesOf(id));
+  /**
+   * The commands that set the current passwords of all users except the internal ones. They also add missing users. On a
+   * server, those get their permissions later.
+   */
+  userCommands(part: PasswordProcess): string[][] {
+    const { users } = this.knownUsers.list;
+    return this.usersOf(part).flatMap(({ name, permissions }) => {
+      if (isInternal(name) || hasNoPassword(permissions)) return [];
+      const rules = part === 'sentinel' && users.some((user) => user.name === name) ? permissions.split(' ') : [];
+      return [['ACL', 'SETUSER', name, 'resetpass', ...this.passwordRulesOf(part, name), ...rules]];
+    });
+  }
+
+  /** The ACL rules that enable a user with its current passwords, or disable it if it has none. */
+  passwordRulesOf(part: PasswordProcess, name: string): string[] {
+    if (isInternal(name)) return passwordRules(this.internalHashes(name));
+    const listed = this.userPasswords.find(part, name);
+    return passwordRules(listed ? this.userPasswords.hashesOf(listed.id) : []);
+  }
+
+  /** Returns the users with which a process starts. On a Sentinel, applications have the default user's permissions. */
+  private usersOf(part: PasswordProcess): UserTemplate[] {
+    const permissions = part === 'server' ? NO_DATA_ACCESS : defaultRules(this.settings, part).replace(NO_PASSWORD, '');
+    return [
+      ...templatesOf(this.settings, part),
+      ...this.knownUsers.list.users.map(({ name }) => ({ name, permissions })),
+    ];
   }
 
   private userLine(part: PasswordProcess, { name, permissions }: UserTemplate): string {
-    const listed = this.userPasswords.find(part, name);
-    const hashes = isInternal(name) ? this.internalHashes(name) : listed && this.userPasswords.hashesOf(listed.id);
-    return ['user', name, ...(hashes ? passwordRules(hashes) : []), permissions].join(' ');
+    const passwords = hasNoPassword(permissions) ? [] : this.passwordRulesOf(part, name);
+    return ['user', name, ...passwords, ...permissions.split(' ').filter((rule) => !isLookup(rule))].join(' ');
   }
 
   private internalHashes(user: InternalUser): string[] {
@@ -98,25 +139,59 @@ export class Accounts {
   }
 }
 
-/** The users that have their own Secret: all enabled users with a password, except the internal users. */
-export function listedUsers(settings: AccountSettings): ListedUser[] {
-  const { usersDir, passwordFile = '', sentinelPassword } = settings;
-  const users = new Map<string, ListedUser>();
-  for (const part of ['server', 'sentinel'] as const) {
-    for (const { name, permissions } of templatesOf(settings, part)) {
-      if (isInternal(name) || /^(off|on nopass)\b/.test(permissions)) continue;
+/** Returns a function that lists the enabled users with a password in a Secret, which are all except the internal ones. */
+export function userLister(settings: AccountSettings, known: KnownUsers): () => ListedUser[] {
+  const { usersDir, aclDir, passwordFile = '', sentinelPassword } = settings;
+  const fixed = PARTS.flatMap((part) =>
+    templatesOf(settings, part).flatMap(({ name, permissions }) =>
+      isInternal(name) || hasNoPassword(permissions) ? [] : { name, part },
+    ),
+  );
+  const sourceOf = (key: string | undefined, otherwise: string) =>
+    key === undefined ? { file: otherwise } : { file: join(aclDir, key), hasRotationKeys: true };
+  return () => {
+    const { list, isDefaultOpen } = known;
+    const users = new Map<string, ListedUser>();
+    for (const { name, part } of fixed) {
+      if (name === 'default' && !isDefaultOpen) continue;
       const hasOwnFile = name === 'default' && part === 'sentinel' && typeof sentinelPassword === 'object';
       const id = hasOwnFile ? 'default:sentinels' : name;
-      const file = hasOwnFile ? sentinelPassword.file : name === 'default' ? passwordFile : join(usersDir, name);
-      users.set(id, { id, name, file, parts: [...(users.get(id)?.parts ?? []), part] });
+      const shared = name === 'default' ? sourceOf(list.passwordKey, passwordFile) : { file: join(usersDir, name) };
+      const source = hasOwnFile ? { file: sentinelPassword.file } : shared;
+      users.set(id, { id, name, ...source, parts: [...(users.get(id)?.parts ?? []), part] });
     }
-  }
-  return [...users.values()];
+    for (const { name, passwordKey } of list.users)
+      users.set(name, { id: name, name, ...sourceOf(passwordKey, join(usersDir, name)), parts: PARTS });
+    return [...users.values()];
+  };
+}
+
+/** Lists the users of `userLister` for a subcommand, as the running agent has last stored them. */
+export function listedUsers(settings: AccountSettings): ListedUser[] {
+  return userLister(settings, new KnownUsers(settings))();
 }
 
 /** The names of the users that can log in to a server or Sentinel. */
 export function enabledUsers(settings: AccountSettings, part: PasswordProcess): string[] {
-  return templatesOf(settings, part).flatMap(({ name, permissions }) => (permissions.startsWith('off') ? [] : name));
+  const others = templatesOf(settings, part).filter(
+    ({ name, permissions }) => isInternal(name) || hasNoPassword(permissions),
+  );
+  return [...listedUsers(settings).filter(({ parts }) => parts.includes(part)), ...others].map(({ name }) => name);
+}
+
+const PARTS: readonly PasswordProcess[] = ['server', 'sentinel'];
+const NO_PASSWORD = /^on nopass /;
+
+function hasNoPassword(permissions: string): boolean {
+  return NO_PASSWORD.test(permissions);
+}
+
+function isLookup(rule: string): boolean {
+  return MODULE_LOOKUPS.some((command) => rule === `+${command}`);
+}
+
+function defaultRules(settings: AccountSettings, part: PasswordProcess): string {
+  return templatesOf(settings, part).find(({ name }) => name === 'default')?.permissions ?? '';
 }
 
 export function isInternal(name: string): name is InternalUser {
@@ -133,7 +208,7 @@ function templatesOf({ configDir }: AccountSettings, part: PasswordProcess): Use
 
 /** Returns the ACL rules that enable a user with these password hashes. Without hashes, they disable the user. */
 function passwordRules(hashes: readonly string[]): string[] {
-  return hashes.length === 0 ? ['off'] : ['on', ...hashes.map((hash) => `#${hash}`)];
+  return hashes.length === 0 ? ['off', 'resetpass'] : ['on', ...hashes.map((hash) => `#${hash}`)];
 }
 
 /** Replaces all passwords of a user atomically. Existing connections stay open. */

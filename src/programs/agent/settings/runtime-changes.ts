@@ -36,16 +36,22 @@ interface Configuration {
  * make the server rewrite that file. The baseline is kept on the memory volume, so that it survives a restart of the agent.
  *
  * @param run the ID of the server process
+ * @param managed the users that the agent itself has added
  * @returns undefined if the server does not reply
  * @throws Error if the baseline cannot be saved
  */
-export async function readRuntimeChanges(link: Link, runDir: string, run: string): Promise<RuntimeChanges | undefined> {
+export async function readRuntimeChanges(
+  link: Link,
+  runDir: string,
+  run: string,
+  managed: { readonly names: readonly string[] },
+): Promise<RuntimeChanges | undefined> {
   const current = await readConfiguration(link, run);
   if (!current) return undefined;
   const baseline = baselineFor(current, join(runDir, BASELINE_FILE));
   const maxmemory = `${maxmemoryBeforeLowering(runDir, run) ?? current.settings.maxmemory}`;
   return {
-    users: current.users.filter((name) => !baseline.users.includes(name)),
+    users: current.users.filter((name) => !baseline.users.includes(name) && !managed.names.includes(name)),
     settings: Object.entries({ ...current.settings, maxmemory })
       .map(([setting, found]) => ({ setting, found, expected: baseline.settings[setting] ?? found }))
       .filter(({ found, expected }) => found !== expected),

@@ -19,6 +19,11 @@ export class Login {
   private isUnique = false;
   private cached?: Setup;
 
+  /** The user and the password, in Latin-1. Undefined unless the server's replies have shown them. */
+  get userAndPassword(): readonly string[] | undefined {
+    return this.credentials?.length === 2 ? this.credentials : undefined;
+  }
+
   /** Whether the client is a Sentinel or an agent. */
   get isMember(): boolean {
     return MEMBER_USER.test(this.credentials?.[0] ?? '');

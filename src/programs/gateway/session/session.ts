@@ -77,6 +77,10 @@ export class Session implements RelaySession, RouterSession {
     return this.client.isBlocked;
   }
 
+  get credentials(): readonly string[] | undefined {
+    return this.router.replies.login.userAndPassword;
+  }
+
   get hasLoggedIn(): boolean {
     return this.router.replies.hasSucceeded;
   }

@@ -73,7 +73,7 @@ it.each([
   expect(changed(before, after).findings[0]?.advice).toMatch(advice);
 });
 
-it('binding a workload to a user in the commit that adds the user is dangerous', () => {
+it('adding a user replaces no server, even if a workload is bound to it in the same commit', () => {
   const manifests = (names: string[], user: string) => {
     const chart = new Chart(new App(), 'shop');
     const auth = Auth.fromSecret(undefined, { users: names.map((name) => ({ name, keys: [name] })) });
@@ -84,7 +84,7 @@ it('binding a workload to a user in the commit that adds the user is dangerous',
   const outcome = (user: string) =>
     compare({ topology: 'cache', operand: '-', before: manifests(['a'], 'a'), after: manifests(['a', 'b'], user) })
       .verdict?.outcome;
-  expect([outcome('a'), outcome('b')]).toEqual(['rolling', 'outage']);
+  expect([outcome('a'), outcome('b')]).toEqual(['in-place', 'in-place']);
 });
 
 it('every rule has a test case', () => {

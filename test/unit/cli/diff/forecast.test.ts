@@ -126,8 +126,8 @@ test.each([
   ],
   [
     users('{ name: a }', 'used'),
-    users('{ name: a, keys: [a] }, { name: b, keys: [b] }', 'open'),
-    'the old pods refuse that user',
+    users('{ name: a, keys: [a] }, { name: b, keys: [b], secret: { name: b } }', 'open'),
+    'the old pods refuse that login',
   ],
   [
     users('{ name: a }', 'used'),

@@ -1,5 +1,7 @@
 import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer as createPlainServer } from 'node:http';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -7,7 +9,7 @@ import { join } from 'node:path';
 import program from 'program:programs/create-secret/main.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { labels, OWNER_KEY } from '../../../../src/contract/names.js';
-import { type ApplicationUser, Auth } from '../../../../src/index.js';
+import { type ApplicationUser, Auth, Tls } from '../../../../src/index.js';
 import { type PlainObject, synth } from '../../constructs/synth.js';
 
 /** A request that the fake API server received. */
@@ -30,8 +32,11 @@ const api = createServer((request, response) => {
   });
   request.on('end', () => {
     const { url, method, headers } = request;
-    calls.push({ url, method, authorization: headers.authorization, body: JSON.parse(text || '{}') });
-    const answer = answers[method ?? ''] ?? { status: 405, body: '{}' };
+    const { data = {}, ...body } = JSON.parse(text || '{}');
+    const values = Object.fromEntries(Object.entries<string>(data).map(([key, value]) => [key, atob(value)]));
+    calls.push({ url, method, authorization: headers.authorization, body: { ...body, values } });
+    const answer = answers[`${method} ${url?.split('/').at(-1)}`] ??
+      answers[method ?? ''] ?? { status: 405, body: '{}' };
     response.writeHead(answer.status, { 'content-type': 'application/json' }).end(answer.body);
   });
 });
@@ -79,10 +84,10 @@ test('creates the Secret with a random password of the requested length', async 
       body: {
         kind: 'Secret',
         metadata: { name: 'cache-auth', labels: { 'app.kubernetes.io/instance': 'cache' } },
-        stringData: { password: expect.stringMatching(/^[\w-]{32}$/) },
+        values: { password: expect.stringMatching(/^[\w-]{32}$/) },
       },
     });
-    passwords.push(call?.body.stringData.password);
+    passwords.push(call?.body.values.password);
   }
   expect(passwords[0]).not.toBe(passwords[1]);
 });
@@ -113,10 +118,10 @@ test.each([
   exists(keys, labels('cache', 'secret'));
   expect(await runJob({}, USERS)).toMatchObject({ code: 0 });
   const [patch] = patches();
-  expect(Object.keys(patch.stringData)).toEqual(added);
+  expect(Object.keys(patch.values)).toEqual(added);
   expect(patch).toMatchObject({
     metadata: { resourceVersion: '7' },
-    stringData: { blog: expect.stringMatching(/^[\w-]{32}$/) },
+    values: { blog: expect.stringMatching(/^[\w-]{32}$/) },
   });
 });
 
@@ -147,13 +152,51 @@ test("fails with the API's reason when it is refused, and never prints the passw
   const { code, output } = await runJob();
   expect(code).toBe(1);
   expect(output).toContain("refused to create the Secret 'cache-auth' (HTTP 403): Forbidden");
-  expect(output).not.toContain(calls.at(-1)?.body.stringData.password);
+  expect(output).not.toContain(calls.at(-1)?.body.values.password);
 });
 
 test('fails if the API server refuses the connection', async () => {
   const { code, output } = await runJob({ KUBERNETES_SERVICE_PORT: '1' });
   expect(code).toBe(1);
   expect(output).toMatch(/ECONNREFUSED/);
+});
+
+test("creates a user's Secret only once every pod accepts the user, with its password and the CA", async () => {
+  const secret = (data: Record<string, string>) => {
+    const encoded = Object.entries(data).map(([key, value]) => [key, btoa(value)]);
+    return { status: 200, body: JSON.stringify({ metadata: {}, data: Object.fromEntries(encoded) }) };
+  };
+  calls.length = 0;
+  answers = {
+    'GET cache-auth': secret({ password: 'all', shop: 'of shop', blog: 'of blog' }),
+    'GET cache-tls': secret({ 'ca.crt': 'the CA', 'tls.key': 'private' }),
+    GET: { status: 404, body: '{}' },
+    POST: { status: 201, body: '{}' },
+  };
+  const created = () =>
+    calls.filter(({ method }) => method === 'POST').map(({ body }) => [body.metadata.name, body.values]);
+  const createdAtPoll: number[] = [];
+  const agent = createPlainServer((_, response) => {
+    const blog = { state: createdAtPoll.push(created().length) < 3 ? 'missing' : 'stable' };
+    response.end(
+      JSON.stringify({ version: 1, users: { revision: 'a' }, passwords: { shop: { state: 'stable' }, blog } }),
+    );
+  });
+  await once(agent.listen(0, '127.0.0.1'), 'listening');
+  const job = synth({ auth: Auth.generated({ users: USERS }), tls: Tls.fromSecret() })
+    .all('Job')
+    .find(({ metadata }) => metadata.name.startsWith('cache-user-secrets-'));
+  const { value } = job.spec.template.spec.containers[0].env.find(({ name }: PlainObject) => name === 'USER_SECRETS');
+  const agents = [{ host: '127.0.0.1', port: (agent.address() as AddressInfo).port }];
+  const result = await runJob({ USER_SECRETS: JSON.stringify({ ...JSON.parse(value), agents }) });
+  agent.close();
+
+  expect(result).toMatchObject({ code: 0 });
+  expect(createdAtPoll).toEqual([0, 1, 1]);
+  expect(created()).toEqual([
+    ['cache.user.shop', { shop: 'of shop', 'ca.crt': 'the CA', [OWNER_KEY]: 'cache' }],
+    ['cache.user.blog', { blog: 'of blog', 'ca.crt': 'the CA', [OWNER_KEY]: 'cache' }],
+  ]);
 });
 
 /** Runs the program with the environment of the synthesized Job, against the fake API server. */

@@ -8,7 +8,7 @@ const PORT = 8379;
 const PAGES: AgentEndpoints = {
   livez: () => undefined,
   incarnation: () => undefined,
-  switchover: () => undefined,
+  context: () => undefined,
   startedz: () => undefined,
   readyz: (of) => (of === 'redis' ? undefined : { reason: 'x', certain: false }),
   refresh: async () => {},

@@ -2,9 +2,16 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { USER_LIST_FILE } from '../../../../../src/contract/users.js';
 import { readSettings } from '../../../../../src/programs/agent/config/agent-settings.js';
-import { Accounts, LOAD_SELECTOR, listedUsers } from '../../../../../src/programs/agent/secrets/accounts.js';
-import { type ListedUser, UserPasswords } from '../../../../../src/programs/agent/secrets/user-passwords.js';
+import {
+  Accounts,
+  LOAD_SELECTOR,
+  NO_DATA_ACCESS,
+  userLister,
+} from '../../../../../src/programs/agent/secrets/accounts.js';
+import { KnownUsers } from '../../../../../src/programs/agent/secrets/known-users.js';
+import { REVOKED_FILE, UserPasswords } from '../../../../../src/programs/agent/secrets/user-passwords.js';
 import { derivedPassword, INTERNAL_USERS } from '../../../../../src/redis/internal-users.js';
 import { temporary } from '../../../../support/agent/engine.js';
 import { environment } from '../../../../support/agent/environment.js';
@@ -15,49 +22,58 @@ const ofOwn = (password: string, user: (typeof INTERNAL_USERS)[number]) => hash(
 
 const SHOP = expect.objectContaining({ id: 'shop', parts: ['server', 'sentinel'] });
 
-const TEMPLATE = `user default off resetpass ~* &* +@all
+const TEMPLATE = `user default -@all +role
 user agent -@all +ping
-user shop ~shop:* -@all +get
 `;
 
 /** Creates the configuration and Secret directories of a pod with ACL users. */
 function pod(users: Readonly<Record<string, string | Buffer>> = {}, template = TEMPLATE, variables = {}) {
   const folder = temporary();
-  const dirs = { CONFIG_DIR: join(folder, 'config'), USERS_DIR: join(folder, 'users'), KEPT_DIR: join(folder, 'kept') };
+  const dirs = { CONFIG_DIR: join(folder, 'config'), ACL_DIR: join(folder, 'acl'), KEPT_DIR: join(folder, 'kept') };
   for (const dir of Object.values(dirs)) mkdirSync(dir);
   for (const file of ['users.acl', 'sentinel-users.acl']) writeFileSync(join(dirs.CONFIG_DIR, file), template);
-  const give = (user: string, value: string | Buffer) => writeFileSync(join(dirs.USERS_DIR, user), value);
+  const give = (user: string, value: string | Buffer) => writeFileSync(join(dirs.ACL_DIR, user), value);
   for (const [user, value] of Object.entries(users)) give(user, value);
-  const settings = readSettings(
-    environment({ ...dirs, PASSWORD_FILE: join(dirs.USERS_DIR, 'password'), ...variables }),
-  );
-  const listed = new UserPasswords(dirs.KEPT_DIR, listedUsers(settings));
-  return { settings, listed, give, dirs };
+  const settings = readSettings(environment({ ...dirs, PASSWORD_FILE: join(dirs.ACL_DIR, 'password'), ...variables }));
+  const shop = { name: 'shop', passwordKey: 'shop', rules: '~shop:* -@all +get' };
+  const list = template === TEMPLATE ? { defaultUser: 'closed', users: [shop] } : { defaultUser: 'open', users: [] };
+  give(USER_LIST_FILE, JSON.stringify(list));
+  const known = new KnownUsers(settings);
+  known.refresh();
+  const listed = new UserPasswords(dirs.KEPT_DIR, userLister(settings, known));
+  return { settings, known, listed, give, dirs };
 }
 
 describe('the generated ACL lines', () => {
   it('contain password hashes instead of passwords', () => {
-    const { settings, listed } = pod({ shop: AWKWARD });
+    const { settings, known, listed } = pod({ shop: AWKWARD });
     listed.refresh();
-    const lines = new Accounts(settings, { used: 'old', accepted: 'new' }, listed).sentinelAuth().userLines;
+    const lines = new Accounts(settings, { used: 'old', accepted: 'new' }, known, listed).sentinelAuth().userLines;
     expect(lines).toEqual([
-      'user default off resetpass ~* &* +@all',
+      'user default off resetpass -@all +role',
       `user agent on #${ofOwn('old', 'agent')} #${ofOwn('new', 'agent')} -@all +ping`,
-      `user shop on #${hash(AWKWARD)} ~shop:* -@all +get`,
+      `user shop on #${hash(AWKWARD)} -@all +role`,
     ]);
   });
 
-  it('disable a user that has no password', () => {
-    const { settings, listed } = pod();
+  it("have none of an application's rules, which could keep the server from starting", () => {
+    const { settings, known, listed } = pod({ shop: 'a' });
     listed.refresh();
-    const lines = new Accounts(settings, { used: 'x' }, listed).sentinelAuth().userLines;
-    expect(lines[2]).toBe('user shop off ~shop:* -@all +get');
+    const { userLines } = new Accounts(settings, { used: 'x' }, known, listed).serverAuth([]);
+    expect(userLines[2]).toBe(`user shop on #${hash('a')} ${NO_DATA_ACCESS}`);
+  });
+
+  it('disable a user that has no password', () => {
+    const { settings, known, listed } = pod();
+    listed.refresh();
+    const lines = new Accounts(settings, { used: 'x' }, known, listed).sentinelAuth().userLines;
+    expect(lines[2]).toBe('user shop off resetpass -@all +role');
   });
 
   it('give the default user its own password, and write access to all keys only until the data is loaded', () => {
-    const { settings, listed } = pod({ password: 'app' }, 'user default ~a +@all (+publish &b)\n');
+    const { settings, known, listed } = pod({ password: 'app' }, 'user default ~a +@all (+publish &b)\n');
     listed.refresh();
-    const accounts = new Accounts(settings, { used: 'internal' }, listed);
+    const accounts = new Accounts(settings, { used: 'internal' }, known, listed);
     expect(accounts.serverAuth(['-replicaof'])).toEqual({
       password: 'app',
       userLines: [`user default on #${hash('app')} ~a +@all (+publish &b) -replicaof ${LOAD_SELECTOR}`],
@@ -68,24 +84,26 @@ describe('the generated ACL lines', () => {
   it("give the default user the Sentinels' own password only on the Sentinels", () => {
     const file = join(temporary(), 'password');
     writeFileSync(file, 'sentinels');
-    const { settings, listed } = pod({ password: 'servers' }, 'user default +ping\n', { SENTINEL_PASSWORD_FILE: file });
+    const { settings, known, listed } = pod({ password: 'servers' }, 'user default +ping\n', {
+      SENTINEL_PASSWORD_FILE: file,
+    });
     listed.refresh();
-    const accounts = new Accounts(settings, { used: 'internal' }, listed);
+    const accounts = new Accounts(settings, { used: 'internal' }, known, listed);
     expect(accounts.sentinelAuth().userLines).toEqual([`user default on #${hash('sentinels')} +ping`]);
     expect(accounts.serverAuth([]).userLines).toEqual([`user default on #${hash('servers')} +ping ${LOAD_SELECTOR}`]);
   });
 });
 
 it('sets all passwords of a user in one ACL SETUSER, so that none is briefly invalid', () => {
-  const { settings, listed, give } = pod({ shop: 'first' });
+  const { settings, known, listed, give } = pod({ shop: 'first' });
   listed.refresh();
   give('shop', 'second');
   listed.refresh();
-  const accounts = new Accounts(settings, { used: 'old', accepted: 'new' }, listed);
+  const accounts = new Accounts(settings, { used: 'old', accepted: 'new' }, known, listed);
   expect(accounts.internalUserCommands('server')).toEqual([
     ['ACL', 'SETUSER', 'agent', 'resetpass', 'on', `#${ofOwn('old', 'agent')}`, `#${ofOwn('new', 'agent')}`],
   ]);
-  expect(accounts.userPasswordCommand(listed.users[0] as ListedUser)).toEqual([
+  expect(accounts.userCommands('server')[1]).toEqual([
     'ACL',
     'SETUSER',
     'shop',
@@ -117,11 +135,42 @@ describe('passwords of application users', () => {
       expect(listed.refresh()).toEqual([{ user: SHOP, changed: true }]);
       expect(listed.hashesOf('shop')).toEqual(kept.map(hash));
     }
-    const again = new UserPasswords(dirs.KEPT_DIR, listed.users);
+    const again = new UserPasswords(dirs.KEPT_DIR, () => listed.users);
     expect(again.hashesOf('shop')).toEqual(['second', 'third'].map(hash));
     const file = join(dirs.KEPT_DIR, 'user-passwords');
     expect(statSync(file).mode & 0o777).toBe(0o600);
     expect(readFileSync(file, 'utf8')).not.toContain('second');
+  });
+
+  it('move through the keys of a rotation without a gap, and end only when the previous one is removed', () => {
+    const { listed, give, dirs } = pod({ shop: 'old', 'shop.next': 'new' });
+    listed.refresh();
+    expect(listed.hashesOf('shop')).toEqual(['old', 'new'].map(hash));
+    give('shop', 'new');
+    give('shop.previous', 'old');
+    rmSync(join(dirs.ACL_DIR, 'shop.next'));
+    listed.refresh();
+    expect([listed.hashesOf('shop'), listed.ended]).toEqual([['new', 'old'].map(hash), []]);
+    rmSync(join(dirs.ACL_DIR, 'shop.previous'));
+    listed.refresh();
+    expect(listed.hashesOf('shop')).toEqual([hash('new')]);
+    const afterRestart = new UserPasswords(dirs.KEPT_DIR, () => listed.users);
+    expect(afterRestart.ended).toEqual(
+      ['server', 'sentinel'].map((part) => ({ name: 'shop', hash: hash('old'), part })),
+    );
+  });
+
+  it.each([
+    ['first', ['second']],
+    ['second', ['second', 'first']],
+  ])('can be revoked only if they have been replaced: %s', (revoked, kept) => {
+    const { listed, give, dirs } = pod({ shop: 'first' });
+    listed.refresh();
+    give('shop', 'second');
+    listed.refresh();
+    writeFileSync(join(dirs.KEPT_DIR, REVOKED_FILE), hash(revoked));
+    listed.refresh();
+    expect(listed.hashesOf('shop')).toEqual(kept.map(hash));
   });
 
   it.each([
@@ -159,7 +208,7 @@ describe('passwords of application users', () => {
     expect(listed.refresh()).toEqual([{ user: SHOP, changed: false, fault: 'its key is not in the Secret' }]);
     give('shop', 'first');
     listed.refresh();
-    rmSync(join(dirs.USERS_DIR, 'shop'));
+    rmSync(join(dirs.ACL_DIR, 'shop'));
     expect(listed.refresh()[0]?.fault).toBe('its key is not in the Secret');
     expect(listed.hashesOf('shop')).toEqual([hash('first')]);
   });
