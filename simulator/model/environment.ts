@@ -51,6 +51,8 @@ export class SimulationEnvironment {
    */
   growth = 1;
   private branches = 0;
+  /** The settings of the pods that were created with another number of servers, by host. */
+  protected readonly rescaled = new Map<number, Setting>();
   readonly violations: InvariantViolation[] = [];
 
   constructor(
@@ -66,6 +68,16 @@ export class SimulationEnvironment {
   /** The index of the network host on which the clients run, outside the topology's pods. */
   get clientHost(): number {
     return this.setting.servers + this.setting.separateSentinels;
+  }
+
+  /** Returns the engines' settings in one pod. Pods differ while the number of servers changes. */
+  engineOf(host: number): SimulatedEngineSettings {
+    return this.rescaled.get(host)?.engine ?? this.engine;
+  }
+
+  /** Whether the configuration of the pod on `host` lists the pod on `other`. */
+  lists(host: number, other: number): boolean {
+    return other < (this.rescaled.get(host) ?? this.setting).servers || other >= this.setting.servers;
   }
 
   newRoot(): Branch {

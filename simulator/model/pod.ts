@@ -99,7 +99,7 @@ export class SimulatedPod<Agent extends PodAgent = PodAgent> {
 
   constructor(
     private readonly world: PodWorld<Agent>,
-    readonly plan: PodConfig,
+    public plan: PodConfig,
     readonly host: number,
     readonly server: SimulatedServer | undefined,
     readonly sentinel: Sentinel | undefined,

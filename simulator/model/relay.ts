@@ -36,7 +36,7 @@ export interface RelayedRequest {
 export interface RelayWorld extends SimulationEnvironment {
   readonly servers: readonly SimulatedServer[];
   readonly relays: readonly SimulatedRelay[];
-  readonly relayConfirmations: number;
+  readonly relayConfirmations?: number;
   readonly stallsGateways: boolean;
   serverAt(address: string): SimulatedServer | undefined;
 }
@@ -77,8 +77,10 @@ export class SimulatedRelay extends Process {
   start(): void {
     this.begin();
     const { world, server, life, events } = this;
-    const { servers, relayConfirmations: required, engine } = world;
-    const peers = servers.filter((other) => other !== server).map(({ address }) => address);
+    const { servers, relayConfirmations: required = world.engineOf(this.host).minReplicas, engine } = world;
+    const peers = servers
+      .filter((other) => other !== server && world.lists(this.host, other.host))
+      .map(({ address }) => address);
     const after = (ms: number, run: () => void) => events.after(ms, () => this.receive(run, undefined, life));
     this.logic = new Relay({
       now: () => events.now,

@@ -68,7 +68,7 @@ function leaderOf(sentinel: SentinelState): string | undefined {
     }
   }
   const voters = sentinel.others.length + 1;
-  const needed = Math.max(Math.floor(voters / 2) + 1, sentinel.world.engine.quorum);
+  const needed = Math.max(Math.floor(voters / 2) + 1, sentinel.world.engineOf(sentinel.host).quorum);
   return max >= needed ? winner : undefined;
 }
 

@@ -38,7 +38,7 @@ export class Sentinel extends SentinelState {
     this.tiltSince = undefined;
     this.monitor(world.servers[state.master] as SimulatedServer);
     this.others = world.sentinels
-      .filter((sentinel) => sentinel !== this)
+      .filter((sentinel) => sentinel !== this && world.lists(this.host, sentinel.host))
       .map((sentinel) => new Instance(this, sentinel, 'sentinel'));
     this.flush();
     this.timerAt = this.now;
@@ -119,7 +119,7 @@ export class Sentinel extends SentinelState {
       agree = 1;
       for (const other of this.others) if (other.reportsDown) agree++;
     }
-    const down = agree >= this.world.engine.quorum;
+    const down = agree >= this.world.engineOf(this.host).quorum;
     if (down !== this.objectivelyDown) this.emit(`${down ? '+' : '-'}odown ${this.master.address}`);
     this.objectivelyDown = down;
   }

@@ -53,7 +53,7 @@ function refusalOf(server: SimulatedServer): 'LOADING' | 'READONLY' | 'NOREPLICA
   if (server.loading) return 'LOADING';
   if (server.role !== 'master') return 'READONLY';
   if (server.file.failing) return 'MISCONF';
-  const { minReplicas, maxLag } = server.world.engine;
+  const { minReplicas, maxLag } = server.world.engineOf(server.host);
   const lacksReplicas = minReplicas > 0 && maxLag > 0 && server.feed.good < minReplicas;
   return lacksReplicas ? 'NOREPLICAS' : undefined;
 }

@@ -43,6 +43,8 @@ export interface Setting extends Pick<SettingOptions, 'receives' | 'hostile' | '
   readonly profile: ProfileName;
   readonly severity: FaultSeverity;
   readonly servers: number;
+  /** The number of servers in the first configuration, if the topology is scaled up later. @default - `servers` */
+  readonly initialServers?: number;
   /** The number of Sentinels in their own pods, or 0 if they run in the servers' pods. */
   readonly separateSentinels: number;
   readonly engine: SimulatedEngineSettings;
@@ -201,6 +203,15 @@ function modesOf(options: SettingOptions, random: Random): Partial<Setting> {
     ...(options.isDense && { isDense: true }),
     ...(options.isSick && { isSick: true, writeBytes: random.pick([200, 2000, 10_000]) }),
   };
+}
+
+/** Returns the setting with another number of servers, and with the defaults that depend on that number. */
+export function withServers(setting: Setting, servers: number): Setting {
+  const { engine, policy, separateSentinels } = setting;
+  const wanted = separateSentinels > 0 ? 1 : Math.floor(servers / 2);
+  const minReplicas = setting.profile === 'cache' || servers < 3 ? 0 : wanted;
+  const quorum = Math.floor((separateSentinels || servers) / 2) + 1;
+  return { ...setting, servers, engine: { ...engine, minReplicas, quorum }, policy: { ...policy, minReplicas } };
 }
 
 /**

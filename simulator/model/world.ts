@@ -16,7 +16,7 @@ import { SimulatedSecrets } from './secrets.js';
 import { Sentinel } from './sentinel.js';
 import type { Hello, SentinelState } from './sentinel-state.js';
 import { SimulatedServer } from './server.js';
-import { podConfigOf, type Setting } from './setting.js';
+import { podConfigOf, type Setting, withServers } from './setting.js';
 
 /** One simulated topology with its pods, network, clients and invariant checks. */
 export class World extends SimulationEnvironment {
@@ -36,7 +36,7 @@ export class World extends SimulationEnvironment {
   /** The client that attacks the topology. Undefined unless `Setting.hostile` is set. */
   readonly hostileClient?: HostileClient;
   readonly startPriority: number;
-  readonly relayConfirmations: number;
+  readonly relayConfirmations?: number;
   /** Whether the gateways stall at random while a fault is active. */
   stallsGateways = true;
   /** The time at which a server or Sentinel container last started. */
@@ -52,7 +52,7 @@ export class World extends SimulationEnvironment {
     super(setting, { ...setting.engine, ...differences.engine }, listener);
     const { servers, separateSentinels } = setting;
     this.startPriority = differences.startPriority ?? 0;
-    this.relayConfirmations = differences.relayConfirmations ?? this.engine.minReplicas;
+    this.relayConfirmations = differences.relayConfirmations;
     const pods = servers + separateSentinels;
 
     this.ledger = new WriteLedger(this);
@@ -94,12 +94,23 @@ export class World extends SimulationEnvironment {
   }
 
   begin(): void {
-    for (const pod of this.pods) this.events.after(this.random.between(0, 500), () => pod.create());
+    const { initialServers } = this.setting;
+    for (const pod of this.pods) {
+      if (initialServers) this.configure(pod, initialServers);
+      if (this.lists(pod.host, pod.host)) this.events.after(this.random.between(0, 500), () => pod.create());
+    }
     for (const writer of this.writers) writer.begin();
     // A reader on a server's node stays with that server in a partition.
     if (this.relays.length > 0)
       for (const host of [0, this.clientHost]) new SimulatedReader(this, host, this.writers.length).begin();
     this.feeder?.begin();
+  }
+
+  /** Gives a pod that is about to be created the configuration of a topology with this number of servers. */
+  configure(pod: SimulatedPod, servers: number): void {
+    const setting = withServers(this.setting, servers);
+    this.rescaled.set(pod.host, setting);
+    pod.plan = podConfigOf(setting, pod.plan.ordinal, pod.plan.hasServer);
   }
 
   newAgent(pod: SimulatedPod): SimulatedAgent {

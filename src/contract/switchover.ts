@@ -47,3 +47,9 @@ export const SWITCHOVER_RESULT_TIMEOUT_MS = 40_000;
  * often could slow down the switchover.
  */
 export const SWITCHOVER_POLL_MS = 250;
+
+/**
+ * The part of the grace period in which a replica stops even if the master needs it. The preStop hook gives up when 35 s
+ * are left, and the agent needs some time before that to request a snapshot.
+ */
+export const HOLD_RESERVE_MS = 38_000;

@@ -1,13 +1,11 @@
 import type { Container } from 'kubernetes-types/core/v1.js';
 import type { Component } from '../../contract/names.js';
+import { HOLD_RESERVE_MS } from '../../contract/switchover.js';
 import { containersOf, type Workload } from '../shared/kubernetes.js';
 import { counted, listed } from '../shared/phrases.js';
 import { DEGRADED_UPDATE_GUIDE, updateRisk } from '../status/update-findings.js';
 import type { DiffRule, DiffSides, RuleFinding } from './finding.js';
 import { type TopologyManifest, templateText, textOf } from './topology-manifest.js';
-
-/** How long a replica with little data takes to restart. See docs/evidence.md. */
-const RESTART_PAUSE = 'about 4 to 12 s';
 
 /** The rules for changes that replace, add or remove pods. */
 export const PODS: readonly DiffRule[] = [
@@ -82,13 +80,9 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
   const leftovers = after.keepsVolumes('whenScaled') ? 'Services and volumes' : 'Services';
   const message = `${listed(others)} stop. If the master is among them, a switchover happens first. Their ${leftovers} stay until you delete them`;
   if (Number(before.setting('MIN_REPLICAS')) <= to - 2) return message;
-  return {
-    outcome: 'interrupted',
-    message: `${message}. Until the master is updated, ${before.isDurable ? 'reads and writes stop' : 'writes fail'} while each of the ${to - 1} remaining replicas restarts: ${RESTART_PAUSE} each, plus the time to load the data`,
-    ...(!before.isDurable && {
-      advice: `To avoid that, first apply \`writeSafety: { minReplicasToWrite: ${to - 2} }\`, and wait for the rolling update`,
-    }),
-  };
+  const grace = before.workload('server')?.spec.template.spec.terminationGracePeriodSeconds ?? 0;
+  const successor = `${after.name}-${to - 1}`;
+  return `${message}. ${others.at(-1)} stays for up to ${grace - HOLD_RESERVE_MS / 1000} s, until ${successor} has been replaced and has become master in one more switchover. If that takes longer, writes stop until then`;
 }
 
 /** Lists the changes that cause a workload's pods to be replaced. */

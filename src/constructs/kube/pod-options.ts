@@ -87,8 +87,9 @@ export interface PodOptions {
   readonly securityContext?: 'none' | PodUser;
   /**
    * The time that servers and Sentinels have to shut down, in whole seconds. The minimum is 45 s, which leaves time to
-   * switch over, to wait for lagging replicas and to write the data to disk.
-   * @default Duration.seconds(60)
+   * switch over, to wait for lagging replicas and to write the data to disk. A replica also uses this time to stay until
+   * the master can spare it.
+   * @default Duration.seconds(60) - `5m` with more than three servers
    */
   readonly terminationGracePeriod?: Duration;
   /**

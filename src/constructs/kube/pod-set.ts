@@ -42,9 +42,6 @@ export interface Storage extends ClaimOptions, Pick<PersistenceOptions, 'storage
   readonly size: Size;
 }
 
-/** The default termination grace period. It leaves time for a switchover and the server's shutdown. */
-export const GRACE_SECONDS = 60;
-
 /**
  * The Cluster Autoscaler keeps a node whose pods have an emptyDir on disk, unless this annotation lists the volume. A
  * replaced pod copies the data from the master, and the PodDisruptionBudget still applies.
@@ -60,6 +57,8 @@ export interface PodSetProps extends PartProps {
   /** The name of the StatefulSet's headless Service. */
   readonly headless: string;
   readonly replicas: number;
+  /** The termination grace period, in seconds. */
+  readonly grace: number;
   readonly spread: SpreadOptions;
   readonly serviceAccount: string;
   /** The names of the ConfigMaps that are mounted together as the `config` volume. */
@@ -103,7 +102,6 @@ export class PodSet extends TopologyWorkload {
         ...props,
         pod: withGvisorMount(props),
         user: REDIS_USER,
-        grace: props.pod?.terminationGracePeriod?.toSeconds() ?? GRACE_SECONDS,
         containers: [props.container, ...(props.extraContainers ?? [])],
         volumes: volumes(props),
         podLabels: props.spread.nodes === Spread.PREFERRED ? { [SPREAD_LABEL]: Spread.PREFERRED } : undefined,

@@ -116,7 +116,7 @@ function applyDefaults(props: NamedProps): TopologySettings {
     migrateTo: props.migrateTo,
     ...resolveStandby(props),
     ...resolveBackup(props, { name: props.name, memory: resources.memory }),
-    ...resolvePods(props),
+    ...resolvePods(props, members),
     ...resolveVerification(props),
   };
 }

@@ -67,8 +67,7 @@ async function whileWriting({ deployment, name }: SyncedRepository, steps: Recor
     `${name}: ${lost.length} of ${acknowledged} acknowledged writes lost; longest pause per step, in ms: ${pauses}`,
   );
   expect(lost).toEqual([]);
-  // Scaling down refuses writes while a replica restarts; see "Change the number of servers" in docs/day-2.md.
-  expect(Math.max(...pauses)).toBeLessThan(within(30_000));
+  expect(Math.max(...pauses)).toBeLessThan(within(2500));
 }
 
 /** Waits until a bad commit has broken a pod, and expects the previous ConfigMap to stay. */

@@ -259,9 +259,9 @@ export class ClusterTarget {
   }
 
   /** Applies the manifest for this number of servers. */
-  async becomes(servers: number, minReplicas?: number): Promise<void> {
+  async becomes(servers: number): Promise<void> {
     const { profile, engine } = this.facts;
-    await this.deployment.become(topologyOf(profile, engine, { ...this.shape, servers, minReplicas }));
+    await this.deployment.become(topologyOf(profile, engine, { ...this.shape, servers }));
   }
 
   /** Kills all Sentinels, and waits until the restarted ones reply. */

@@ -87,8 +87,6 @@ const SLOW_FAULTS = {
   'all pods deleted and the volume of the master lost': "The same, and the master's volume is lost",
   'master killed while its only replica synchronises':
     'The master is killed while one replica syncs and the other is suspended for 12 s',
-  'scaled from 3 to 5 and back': 'Scaling from five servers to three',
-  'scaled from 3 to 5 and back in two steps': 'The same, in two steps',
 };
 
 /**

@@ -32,8 +32,6 @@ export interface Shape {
    * @default 3
    */
   readonly servers?: number;
-  /** The replicas that a write requires. @default - the profile's, or 0 with two servers */
-  readonly minReplicas?: number;
   /**
    * How the pods are spread.
    * @default required
@@ -60,15 +58,14 @@ export const SMALL_VOLUME = 24;
 export function topologyOf(profile: ProfileName, engine: EngineKind, shape: Shape = {}): RenderedTopology {
   // The fault with 1 GB of data must fit in this memory.
   const { memory = 2, servers = 3 } = shape;
-  // With two servers, the master would otherwise reject writes whenever the replica is down.
-  const { minReplicas = servers === 2 ? 0 : undefined } = shape;
   const chart = new Chart(new App(), 'faults');
   new RedisSentinel(chart, 'cache', {
     name: 'cache',
     profile: PROFILES[profile],
     servers,
     sentinels: servers % 2 === 0 ? Sentinels.separate({ count: 3 }) : undefined,
-    writeSafety: minReplicas === undefined ? undefined : { minReplicasToWrite: minReplicas },
+    // With two servers, the master would otherwise reject writes whenever the replica is down.
+    writeSafety: servers === 2 ? { minReplicasToWrite: 0 } : undefined,
     spread: shape.spread ?? Spread.REQUIRED,
     engine: engine === 'redis' ? Engine.redis() : Engine.valkey(),
     memory: Size.mebibytes(1024 * memory),

@@ -110,11 +110,10 @@ describe('the fault catalogue', () => {
     expect(new Set(names).size).toBe(names.length);
   });
 
-  it('applies to the durable profile, except for a step that synth refuses there', () => {
+  it('applies to the durable profile', () => {
     const facts = factsOf(topologyOf('durable', 'redis'), 'durable');
     const leftOut = CATALOGUE.filter((fault) => !fault.promises(facts)).map(({ name }) => name);
-    expect(leftOut).toEqual(['scaled from 3 to 5 and back in two steps']);
-    expect(() => topologyOf('durable', 'redis', { servers: 5, minReplicas: 1 })).toThrow(/minReplicasToWrite/);
+    expect(leftOut).toEqual([]);
   });
 
   it.each(['async', 'cache'] as const)('guarantees in the %s profile that confirmed writes survive', (profile) => {

@@ -262,7 +262,8 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
         const writesNames = props.tls !== undefined && sidecar.name === 'agent';
         expect(sidecar.startupProbe?.httpGet.path).toBe(writesNames ? '/startedz' : undefined);
       }
-      expect(spec.terminationGracePeriodSeconds).toBe(props.pod?.terminationGracePeriod?.toSeconds() ?? 60);
+      const defaultGrace = (props.servers ?? 3) > 3 ? 300 : 60;
+      expect(spec.terminationGracePeriodSeconds).toBe(props.pod?.terminationGracePeriod?.toSeconds() ?? defaultGrace);
     }
   });
 

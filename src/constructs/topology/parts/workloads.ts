@@ -68,12 +68,13 @@ export function addSentinels(context: TopologyContext, mounts: Mounts): PodSet |
 
 /** Returns the containers, mounts and placement of a pod that runs a server, a Sentinel or both. */
 function memberPod({ settings, names, part }: TopologyContext, mounts: Mounts, parts: PodProcesses) {
-  const { images, spread, resources, pod, access } = settings;
+  const { images, spread, grace, resources, pod, access } = settings;
   const props = { images, resources, facts: agentFacts(settings), external: access.external };
   const exporter = exporterOf(settings, parts);
   return {
     ...part,
     spread,
+    grace,
     config: mounts.configMapNames,
     secrets: mounts.secrets,
     tls: mounts.tlsSecret,
@@ -106,7 +107,7 @@ function exporterOf(settings: TopologySettings, parts: PodProcesses): ExporterPr
 }
 
 export function addProxies({ scope, settings, names, part, proxyRoles }: TopologyContext): Proxies | undefined {
-  const { access, images, resources, spread, grace, pod, clusterDomain } = settings;
+  const { access, images, resources, spread, proxyGrace, pod, clusterDomain } = settings;
   if (proxyRoles.length === 0) return undefined;
   return new Proxies(scope, 'Proxies', {
     ...part,
@@ -115,7 +116,7 @@ export function addProxies({ scope, settings, names, part, proxyRoles }: Topolog
     roles: proxyRoles,
     replicas: access.proxies,
     mayReceive: mayReceive(settings) || settings.backup !== undefined,
-    grace,
+    grace: proxyGrace,
     image: images.haproxy,
     resources: resources.proxy,
     serviceAccount: pod.serviceAccountName ?? names.serviceAccount,

@@ -7,7 +7,6 @@ import {
   type SpreadOptions,
   type Toleration,
 } from '../../kube/pod-options.js';
-import { GRACE_SECONDS } from '../../kube/pod-set.js';
 import { nameOf } from '../../kube/reference.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { reference } from '../../schema/props-check.js';
@@ -23,6 +22,7 @@ import {
   violation,
 } from '../../schema/violation.js';
 import { nodeAffinity } from './kubernetes.js';
+import type { MemberSettings } from './members.js';
 import { annotationRules, labelRules } from './naming.js';
 
 /** The props for pod scheduling and customization. */
@@ -49,9 +49,16 @@ export interface PodSettings extends Pick<PodProps, 'podTemplate'> {
   /** The `pod` prop, or an empty object. */
   readonly pod: PodOptions;
   readonly spread: SpreadOptions;
-  /** The termination grace period of the pods, in seconds. */
+  /** The termination grace period of the servers and Sentinels, in seconds. */
   readonly grace: number;
+  /** The termination grace period of the proxies, in seconds. */
+  readonly proxyGrace: number;
 }
+
+/** The default termination grace period. It leaves time for a switchover and the server's shutdown. */
+const GRACE_SECONDS = 60;
+/** The default with more than three servers. In a scale-down, a removed pod stays until another pod has been replaced. */
+const SCALE_DOWN_GRACE_SECONDS = 300;
 
 const SPREADS = { required: Spread.REQUIRED, preferred: Spread.PREFERRED };
 
@@ -113,10 +120,14 @@ function toleration() {
   );
 }
 
-export function resolvePods({ pod = {}, spread = {}, podTemplate }: PodProps): PodSettings {
+export function resolvePods(
+  { pod = {}, spread = {}, podTemplate }: PodProps,
+  { servers }: MemberSettings,
+): PodSettings {
   const { nodes = Spread.REQUIRED, zones = Spread.PREFERRED } = typeof spread === 'string' ? { nodes: spread } : spread;
-  const grace = pod.terminationGracePeriod ? seconds(pod.terminationGracePeriod) : GRACE_SECONDS;
-  return { pod, spread: { nodes, zones }, podTemplate, grace };
+  const chosen = pod.terminationGracePeriod && seconds(pod.terminationGracePeriod);
+  const grace = chosen ?? (servers > 3 ? SCALE_DOWN_GRACE_SECONDS : GRACE_SECONDS);
+  return { pod, spread: { nodes, zones }, podTemplate, grace, proxyGrace: chosen ?? GRACE_SECONDS };
 }
 
 /**

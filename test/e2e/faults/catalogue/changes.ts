@@ -16,20 +16,10 @@ async function rolled(target: ClusterTarget): Promise<void> {
 
 const planned = (): Guarantees => ({ ...switchedOver(), healthy: 60 });
 
-async function scale(target: ClusterTarget, servers: number, minReplicasToWrite?: number): Promise<void> {
-  await target.becomes(servers, minReplicasToWrite);
+async function scale(target: ClusterTarget, servers: number): Promise<void> {
+  await target.becomes(servers);
   await rolled(target);
 }
-
-const SCALED_UP: Pick<CatalogueFault, 'needs' | 'shape' | 'inject'> = {
-  needs: 'nothing',
-  // Five pods must fit on three nodes.
-  shape: { spread: Spread.PREFERRED },
-  async inject(target) {
-    await scale(target, 5);
-    await target.deployment.healthy(120);
-  },
-};
 
 export const CHANGES: readonly CatalogueFault[] = [
   {
@@ -51,22 +41,16 @@ export const CHANGES: readonly CatalogueFault[] = [
     },
   },
   {
-    ...SCALED_UP,
     name: 'scaled from 3 to 5 and back',
     does: 'Scales the topology to five servers, waits until it is healthy, and scales it back to three.',
-    // With five servers, writes require two replicas, except in `cache`. During the scale-down, one of the remaining
-    // two is being replaced.
-    promises: ({ profile }) => (profile === 'cache' ? planned() : { ...planned(), outage: 10_000, goal: undefined }),
-    heal: (target) => scale(target, 3),
-  },
-  {
-    ...SCALED_UP,
-    name: 'scaled from 3 to 5 and back in two steps',
-    does: 'Scales the topology to five servers, lowers `minReplicasToWrite` to 1, and scales it back to three.',
-    promises: ({ profile }) => (profile === 'async' ? planned() : undefined),
-    async heal(target) {
-      await scale(target, 5, 1);
-      await scale(target, 3);
+    needs: 'nothing',
+    // Five pods must fit on three nodes.
+    shape: { spread: Spread.PREFERRED },
+    promises: planned,
+    async inject(target) {
+      await scale(target, 5);
+      await target.deployment.healthy(120);
     },
+    heal: (target) => scale(target, 3),
   },
 ];

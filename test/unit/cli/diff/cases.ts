@@ -75,7 +75,7 @@ export const CASES: readonly Case[] = [
     '',
     'pods',
     'change',
-    /reads and writes stop .* 2 remaining .* 4 to 12 s each/,
+    /cache-4 stays for up to 262 s, until cache-2 has been replaced/,
   ],
   ['TLS for clients', tls('internal'), tls('prefer'), 'topology', 'change', /TLS: stage 3 of 4/],
   ['users in one step', '', `${USERS} }`, 'clients', 'change', /log in as shop instead of the default user/],

@@ -54,7 +54,7 @@ it.each([
   ['', 'masterName: shop', 'outage', /can get stuck/],
   ['stopped: true', 'masterName: shop', 'started', /All servers start/],
   ['', 'masterName: shop\nstopped: true', 'stopped', /is down/],
-  ['profile: durable\nservers: 5', 'profile: durable', 'interrupted', /Expect failed writes/],
+  ['profile: durable\nservers: 5', 'profile: durable', 'rolling', /No write is lost/],
   ['namespace: a', 'namespace: b\nmemory: 2Gi', 'recreated', /new, empty topology/],
   ['', 'access: { master: true }', 'in-place', /No running server is replaced/],
 ])("the verdict for the change from '%s' to '%s' is %s", (before, after, outcome, forecast) => {

@@ -161,8 +161,8 @@ test.each([
     `${ASYNC}servers: 5\nwriteSafety: { minReplicasToWrite: 1 }`,
     'loses all writes until the partition heals, if enough replicas are isolated with it',
   ],
-  ['servers: 5', '', 'reads and writes stop while each of the 2 remaining replicas restarts: about 4 to 12 s each'],
-  [`${ASYNC}servers: 5`, ASYNC, 'first apply `writeSafety: { minReplicasToWrite: 1 }`'],
+  ['servers: 5', '', 'cache-4 stays for up to 262 s, until cache-2 has been replaced and has become master'],
+  [`${ASYNC}servers: 5\npod: { terminationGracePeriod: 60s }`, ASYNC, 'cache-4 stays for up to 22 s'],
 ])('the change from %s to %s reads "%s"', (before, after, phrase) => {
   expect(textOf(before, after).replaceAll(/\s+/g, ' ')).toContain(phrase);
 });

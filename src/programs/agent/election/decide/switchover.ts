@@ -1,4 +1,4 @@
-import { SWITCHOVER_EXPIRY_MS, type SwitchoverResult } from '../../../../contract/switchover.js';
+import { HOLD_RESERVE_MS, SWITCHOVER_EXPIRY_MS, type SwitchoverResult } from '../../../../contract/switchover.js';
 import { whyNoSnapshot } from '../../engine/decide/start.js';
 import { hasSickDisk, hasSlowDisk } from '../../health/decide/disk-health.js';
 import type { LagMemory } from '../../replication/decide/lag.js';
@@ -16,6 +16,7 @@ import {
   reportedMaster,
   runningInfo,
 } from '../../state/views.js';
+import { isNeededForWrites, mayBeScalingDown, STOP_SKEW_MS, scaledDownReplicas } from './departure.js';
 import { isConsideredDown, type Trigger } from './detection.js';
 
 /** How long the agent looks for a replica and requests votes before it gives up. Writes continue in the meantime. */
@@ -32,15 +33,18 @@ const PREFERRED_REPLICA_WAIT_MS = 150;
 const ELECTION_TIMEOUT_MS = 15_000;
 /** An election returns the same master if that master has sent a replication PING during the pause. */
 const MAX_ELECTIONS = 3;
-/**
- * The part of the grace period in which a replica stops even if the master needs it. The preStop hook gives up when 35 s
- * are left, and the agent needs some time before that to request a snapshot.
- */
-const HOLD_RESERVE_MS = 38_000;
+/** The time between two attempts to move the master in a scale-down. Each attempt may pause writes. */
+const SCALE_DOWN_RETRY_MS = 5000;
 const MAX_RESULTS = 4;
 
 type SwitchoverCause =
-  'pod-stopping' | 'requested' | 'sentinel-failover' | 'master-unreachable' | 'gateway-down' | 'slow-disk';
+  | 'pod-stopping'
+  | 'requested'
+  | 'sentinel-failover'
+  | 'master-unreachable'
+  | 'gateway-down'
+  | 'slow-disk'
+  | 'scale-down';
 
 interface Switchover {
   readonly cause: SwitchoverCause;
@@ -66,6 +70,10 @@ export interface SwitchoverMemory {
   readonly stopping?: { readonly run?: string };
   /** The time since which the Sentinels have considered this responsive master down. */
   readonly downSince?: number;
+  /** The last time at which the master needed this stopping replica. */
+  readonly neededAt?: number;
+  /** The time at which the last switchover for a scale-down began. */
+  readonly scaledAt?: number;
   /** The results of the latest requests, newest first. */
   readonly results?: readonly SwitchoverResult[];
   /** How long the last switchover paused writes, in milliseconds. */
@@ -91,7 +99,7 @@ type SwitchoverStep = Step<SwitchoverMemory>;
  * Moves a working master without losing a write. A switchover is an ordinary election that starts only once a replica has
  * every write, and that prefers this replica.
  *
- * The causes are a stopping pod, `cdkrs switchover` and a slow disk. `durable` adds SENTINEL FAILOVER, a master that the
+ * The causes are a stopping pod, `cdkrs switchover`, a slow disk and a scale-down. `durable` adds SENTINEL FAILOVER, a master that the
  * Sentinels cannot reach, and a master whose gateway is down. A switchover ends at once if all replicas are stopping.
  *
  * | Phase | Action | If that fails |
@@ -112,12 +120,11 @@ export function decideSwitchover(
   const { current, results } = memory;
   const { own } = input;
   const isMaster = own?.isLeading === true && own.term.isWritable && isWritable(observed);
-  const begin = (cause: SwitchoverCause, asked?: ReceivedSwitchover) => {
+  const begin = (cause: SwitchoverCause, asked?: ReceivedSwitchover, candidates?: readonly number[]) => {
     const epoch = own?.term.epoch ?? 0;
-    const candidates = cause === 'slow-disk' ? input.fasterReplicas : undefined;
     return advance(
       observed,
-      memory,
+      cause === 'scale-down' ? { ...memory, scaledAt: now } : memory,
       { cause, request: asked, candidates, phase: 'preflight', since: now, epoch, elections: 0 },
       input,
     );
@@ -133,7 +140,9 @@ export function decideSwitchover(
     return isMaster ? begin('pod-stopping') : stopReplica(observed, memory, input, now - stopRequestedAt);
   }
   if (!isMaster || memory.stopping) return idle(memory, 'no switchover');
-  if (input.fasterReplicas) return begin('slow-disk');
+  if (input.fasterReplicas) return begin('slow-disk', undefined, input.fasterReplicas);
+  const successors = now - (memory.scaledAt ?? -Infinity) >= SCALE_DOWN_RETRY_MS && scaledDownReplicas(observed, own);
+  if (successors) return begin('scale-down', undefined, successors);
   if (!observed.plan.isDurable) return idle(memory, 'no switchover');
   const isDown = own.server === 'running' && isConsideredDown(observed, own.term.epoch);
   const downSince = isDown ? (memory.downSince ?? now) : undefined;
@@ -149,28 +158,20 @@ function stopReplica(
   { own, cannotSync }: SwitchoverInput,
   waitedMs: number,
 ): SwitchoverStep {
+  const { now, plan } = observed;
+  const { neededAt = -Infinity } = memory;
   // A running election may be about to promote this server, or may need its promise.
   const isUndecided = !own || own.isPreparing || (own.ballot.epoch > own.term.epoch && own.server === 'running');
   if (isUndecided && waitedMs < PREFLIGHT_TIMEOUT_MS) return poll(memory, 'waiting for the election', {});
-  if (own && !cannotSync && waitedMs < observed.plan.grace - HOLD_RESERVE_MS && isNeededForWrites(observed, own))
-    return { ...idle(memory, 'the master needs this replica to accept writes'), again: 200 };
+  if (own?.server === 'running' && !cannotSync && waitedMs < plan.grace - HOLD_RESERVE_MS) {
+    const stay = (why: string, next = memory) => ({ ...idle(next, why), again: 200 });
+    if (isNeededForWrites(observed, own))
+      return stay('the master needs this replica to accept writes', { ...memory, neededAt: now });
+    if (now - neededAt < ELECTION_TIMEOUT_MS && !recentReports(observed).some(({ isLeading }) => isLeading))
+      return stay('the next master may need this replica');
+    if (mayBeScalingDown(observed) && waitedMs < STOP_SKEW_MS) return stay('other pods may be about to stop');
+  }
   return releaseHook(observed, idle(memory, 'not master'), own);
-}
-
-/**
- * Whether the master would refuse writes without this replica, until another server is back. A StatefulSet's rolling
- * update deletes a pod even if another pod is down.
- */
-function isNeededForWrites(observed: ObservedState, own: AgentReport): boolean {
-  const { servers, minReplicas } = observed.plan;
-  const peers = recentReports(observed);
-  const hasSpareReplica = servers.length - 1 > minReplicas;
-  const masterStays = peers.some(({ isLeading, canServe }) => isLeading && canServe);
-  // If several replicas are stopping, the lowest ordinals stay.
-  const others = peers.filter((peer) => peer.hasCaughtUp && (peer.canServe || peer.ordinal < own.ordinal));
-  // A former master has not caught up yet when its switchover ends.
-  const isRunning = own.server === 'running';
-  return isRunning && hasSpareReplica && masterStays && isWritable(observed) && others.length < minReplicas;
 }
 
 function unrequestedCause(
