@@ -14,6 +14,8 @@ export const AGENT_STATUS_VERSION = 1;
  */
 export interface AgentStatus {
   readonly version: typeof AGENT_STATUS_VERSION;
+  /** The pod's `REVISION_ANNOTATION`. */
+  readonly revision?: string;
   /** Why and since when each waiting process in this pod has been waiting, keyed by `agent`, `server` or `sentinel`. */
   readonly waiting: Readonly<Record<string, { readonly reason: string; readonly since: number }>>;
   /** The topology as this agent observes it. Undefined while the agent starts. */

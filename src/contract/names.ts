@@ -19,6 +19,12 @@ export const RUN_LABEL = 'cdk8s-redis-sentinel/run';
 /** The label of the server and Sentinel pods that may share a node. Its value is `preferred`. */
 export const SPREAD_LABEL = 'cdk8s-redis-sentinel/spread';
 
+/** The annotation of the server and Sentinel pods that identifies their template. Each agent reports its value. */
+export const REVISION_ANNOTATION = 'cdk8s-redis-sentinel/revision';
+
+/** The annotation of the verification Job's pod that lists the revisions that it waits for, separated by spaces. */
+export const VERIFIES_ANNOTATION = 'cdk8s-redis-sentinel/verifies';
+
 /** The label keys that a topology's `labels` may not set. */
 export const OWN_LABELS: readonly string[] = [NAME, INSTANCE, COMPONENT, MANAGED_BY, TOPOLOGY, SPREAD_LABEL];
 

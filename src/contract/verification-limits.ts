@@ -9,6 +9,9 @@ export const WAIT_TIMEOUT_MS = 2000;
 /** The interval between polls while the Job waits for the topology. */
 export const POLL_INTERVAL_MS = 500;
 
+/** The interval between polls while the Job waits for a rolling update, which takes minutes. */
+export const ROLLOUT_POLL_MS = 1000;
+
 /**
  * How long a check retries before it reports a problem that may be temporary. For example, a Sentinel that is
  * reconnecting can appear disconnected for a second, because it checks each connection only once a second.
@@ -27,6 +30,11 @@ export const CHECKS_TIMEOUT_MS = 60_000;
  * @default 300 s
  */
 export const DEFAULT_READY_TIMEOUT_SECONDS = 300;
+
+/** Returns how often the Job may wait for `readyTimeout`: for each pod of a rolling update, and then for readiness. */
+export function readyTimeoutCount(pods: number): number {
+  return pods + 1;
+}
 
 /**
  * The minimum remaining validity of a certificate, in days. cert-manager renews a certificate when a third of its

@@ -16,6 +16,7 @@ import {
 export interface PodPlan {
   readonly name: string;
   readonly labels: Record<string, string>;
+  readonly annotations?: Record<string, string>;
   readonly spec: PodSpec;
   /** The names of the StatefulSet's PVC templates. */
   readonly claims: string[];
@@ -147,9 +148,9 @@ function isOf(object: KubeObject, topology: string, component: Component): boole
   return matches({ matchLabels: selector(topology, component) }, template(object).labels);
 }
 
-function template(object: KubeObject): { spec: PodSpec; labels: Record<string, string> } {
-  const spec = (object as Workload).spec;
-  return { spec: spec.template.spec, labels: spec.template.metadata?.labels ?? {} };
+function template(object: KubeObject): Pick<PodPlan, 'spec' | 'labels' | 'annotations'> {
+  const { spec, metadata } = (object as Workload).spec.template;
+  return { spec, labels: metadata?.labels ?? {}, annotations: metadata?.annotations };
 }
 
 function isExporter({ name }: Container): boolean {
@@ -160,9 +161,9 @@ function podsOf(set: KubeObject): PodPlan[] {
   const { replicas = 1, volumeClaimTemplates = [] } = (set as Workload).spec;
   const claims = volumeClaimTemplates.map(({ metadata }) => metadata.name);
   return Array.from({ length: replicas }, (_, ordinal) => {
-    const { spec: whole, labels } = template(set);
+    const { spec: whole, labels, annotations } = template(set);
     const spec = { ...whole, containers: whole.containers.filter((container) => !isExporter(container)) };
     const name = `${set.metadata.name}-${ordinal}`;
-    return { name, spec, claims, labels: { ...labels, [POD_NAME_LABEL]: name } };
+    return { name, spec, claims, annotations, labels: { ...labels, [POD_NAME_LABEL]: name } };
   });
 }

@@ -57,7 +57,8 @@ function valueOfVariable(variable: EnvVar, container: ContainerSpec, { plan, man
     'status.podIP': address,
   };
   const field = variable.valueFrom.fieldRef?.fieldPath ?? '';
-  const value = fields[field];
+  const [, annotation] = /^metadata\.annotations\['(.+)'\]$/.exec(field) ?? [];
+  const value = annotation === undefined ? fields[field] : (plan.annotations?.[annotation] ?? '');
   if (value !== undefined) return value;
   throw new Error(
     `'${variable.name}' of container '${container.name}' in pod '${plan.name}' has a source that a rehearsal does not ` +

@@ -3,7 +3,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Job, JobSpec } from 'kubernetes-types/batch/v1.js';
 import type { NamedProps } from '../../constructs/topology/props.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
-import { COMPONENT, type Labels, objectNames, RUN_LABEL } from '../../contract/names.js';
+import {
+  COMPONENT,
+  type Labels,
+  objectNames,
+  REVISION_ANNOTATION,
+  RUN_LABEL,
+  VERIFIES_ANNOTATION,
+} from '../../contract/names.js';
 import {
   type CheckReport,
   checkLine,
@@ -14,11 +21,12 @@ import {
   DEFAULT_READY_TIMEOUT_SECONDS,
   DRILL_ALLOWANCE_MS,
   DRILL_LIMIT_SECONDS,
+  readyTimeoutCount,
 } from '../../contract/verification-limits.js';
 import type { verifyCommand } from '../commands/operations.js';
 import { EXIT, interruptible, type OptionsOf } from '../shared/command.js';
 import type { Kubectl } from '../shared/kubectl.js';
-import { type KubeObject, kubectlName, newestFirst, type Pod } from '../shared/kubernetes.js';
+import { type KubeObject, kubectlName, newestFirst, type Pod, type Workload } from '../shared/kubernetes.js';
 import { topologyManifest } from '../shared/manifests.js';
 import { counted } from '../shared/phrases.js';
 import { describePodProblem, podProblem } from '../shared/pod-problem.js';
@@ -85,12 +93,12 @@ async function verifyInCluster(target: Target, options: VerifyOptions): Promise<
   const { job, needs } = target.props ? verificationOf(target.props) : await lastVerification(target.name, kubectl);
   const timeout = options.timeout ?? readyTimeoutOf(job);
   const startedAt = new Date();
-  const failed = await checkObjects(target, [job, ...needs], { ...options, timeout });
+  const { failed, sets } = await checkObjects(target, [job, ...needs], { ...options, timeout });
   for (const { found, fix } of failed)
     options.line(checkLine('FAIL', 'objects', `${found}\nto fix: ${fix}`.replaceAll('\n', '\n      ')));
   if (failed.length > 0) return { report: reportOf(target.name, startedAt, failed) };
   const timed = options.timeout === undefined ? job : withReadyTimeout(job, timeout);
-  const run = anotherRun(withDrill(timed, options.drill), target.name);
+  const run = withRevisions(anotherRun(withDrill(timed, options.drill), target.name), sets);
   const missing = await missingOf(needs, kubectl, options.signal);
   const created = [run, ...missing];
   const name = run.metadata.name;
@@ -154,25 +162,26 @@ const OBJECT_POLL_MS = 2000;
 /**
  * Checks the topology's Kubernetes objects from the CLI, because the verification Job has no access to the API server.
  * @param planned the Job and the objects that will be created with it
- * @returns a failed check for each root cause
+ * @returns a failed check for each root cause, and the StatefulSets
  */
 async function checkObjects(
   target: Target,
   planned: readonly KubeObject[],
   { signal, timeout, line }: VerifyOptions & { readonly timeout: number },
-): Promise<CheckReport[]> {
+): Promise<{ readonly failed: readonly CheckReport[]; readonly sets: readonly Workload[] }> {
   const began = Date.now();
   let waitingFor: string | undefined;
   for (;;) {
-    const findings = await findProblems(target, planned, signal);
+    const { findings, sets } = await findProblems(target, planned, signal);
     const problems = findings.filter(({ kind }) => kind !== 'warning');
     const milliseconds = Date.now() - began;
     if (problems.length === 0 || milliseconds >= timeout || problems.some(({ isTransient }) => !isTransient)) {
       for (const { kind, message } of findings) if (kind === 'warning') line(checkLine('warn', 'objects', message));
-      return withTarget(problems, target).map(({ kind, message, fix }) => {
+      const failed = withTarget(problems, target).map(({ kind, message, fix }): CheckReport => {
         const verdict = kind === 'unknown' ? 'unknown' : 'unhealthy';
         return { name: 'objects', verdict, milliseconds, found: message, fix };
       });
+      return { failed, sets };
     }
     if (waitingFor !== problems[0]?.message) line(checkLine('wait', 'objects', `${problems[0]?.message}`));
     waitingFor = problems[0]?.message;
@@ -192,7 +201,8 @@ async function findProblems({ name: topology, kubectl }: Target, planned: readon
     ...[...deploymentFindings(objects)].filter(({ about }) => !about?.includes(NO_MASTER)),
     ...serviceFindings(topology, objects),
   ]);
-  return withRollout(topology, findings, objects);
+  const statefulSets = listed.filter(({ kind }) => kind === 'StatefulSet') as Workload[];
+  return { findings: withRollout(topology, findings, objects), sets: statefulSets };
 }
 
 /** A verification Job and the objects that it depends on. */
@@ -218,21 +228,32 @@ export function verificationOf(props: NamedProps): Verification {
   return { job, needs };
 }
 
-function readyTimeoutVariable({ spec }: KubeObject) {
-  return (spec as JobSpec).template.spec?.containers[0]?.env?.find(({ name }) => name === 'READY_TIMEOUT');
+function variableIn({ spec }: KubeObject, variable: string) {
+  return (spec as JobSpec).template.spec?.containers[0]?.env?.find(({ name }) => name === variable);
+}
+
+/** Returns a copy of the verification Job that waits for the rollouts of these StatefulSets. A file may not be applied yet. */
+function withRevisions(job: KubeObject, sets: readonly Workload[]): KubeObject {
+  const copy = structuredClone(job);
+  const { template } = copy.spec as JobSpec;
+  const revisions = sets.flatMap(({ spec }) => spec.template.metadata?.annotations?.[REVISION_ANNOTATION] ?? []);
+  template.metadata = { ...template.metadata, annotations: { [VERIFIES_ANNOTATION]: revisions.join(' ') } };
+  return copy;
 }
 
 /** Returns how long the Job waits for the topology to become ready, in ms. */
 function readyTimeoutOf(job: KubeObject): number {
-  return 1000 * Number(readyTimeoutVariable(job)?.value ?? DEFAULT_READY_TIMEOUT_SECONDS);
+  return 1000 * Number(variableIn(job, 'READY_TIMEOUT')?.value ?? DEFAULT_READY_TIMEOUT_SECONDS);
 }
 
 /** Returns a copy of the verification Job that waits `ms` for readiness. The Job's deadline shifts accordingly. */
 function withReadyTimeout(job: KubeObject, ms: number): KubeObject {
   const copy = structuredClone(job);
   const spec = copy.spec as JobSpec;
-  if (spec.activeDeadlineSeconds) spec.activeDeadlineSeconds += (ms - readyTimeoutOf(job)) / 1000;
-  Object.assign(readyTimeoutVariable(copy) ?? {}, { value: String(ms / 1000) });
+  const pods = variableIn(job, 'REVISIONS') ? (variableIn(job, 'MEMBER_AGENTS')?.value?.split(',').length ?? 0) : 0;
+  if (spec.activeDeadlineSeconds)
+    spec.activeDeadlineSeconds += (readyTimeoutCount(pods) * (ms - readyTimeoutOf(job))) / 1000;
+  Object.assign(variableIn(copy, 'READY_TIMEOUT') ?? {}, { value: String(ms / 1000) });
   return copy;
 }
 

@@ -1,4 +1,5 @@
 import { Duration, type Size, SizeRoundingBehavior } from 'cdk8s';
+import { REVISION_ANNOTATION } from '../../contract/names.js';
 import {
   ACL_DIR,
   CONFIG_DIR,
@@ -14,7 +15,7 @@ import {
 import { type Policy, policyVariables } from '../../contract/policy.js';
 import { AGENT_PORT, GATEWAY_PORT, INNER_PORTS, PEER_PORT, REDIS_PORT, ROLE_PORT } from '../../contract/ports.js';
 import { PROTOCOL_VERSION } from '../../contract/release.js';
-import { NAMESPACE_VARIABLE, variables } from '../kube/container.js';
+import { annotationVariable, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
 import type { EnvVar } from '../kube/pod.js';
 import type { TlsClients, TlsTransition } from '../tls/tls.js';
 
@@ -97,6 +98,7 @@ export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar
   return [
     NAMESPACE_VARIABLE,
     { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
+    annotationVariable('REVISION', REVISION_ANNOTATION),
     ...variables({
       TOPOLOGY: facts.topology,
       MASTER_NAME: facts.masterName,

@@ -102,3 +102,8 @@ export const POD_IP_VARIABLE = { name: 'POD_IP', valueFrom: { fieldRef: { fieldP
 export function variables(values: Readonly<Record<string, string | number>>): EnvVar[] {
   return Object.entries(values).map(([name, value]) => ({ name, value: String(value) }));
 }
+
+/** Returns a variable with the value of one of the pod's annotations. It is empty if the pod lacks that annotation. */
+export function annotationVariable(name: string, annotation: string): EnvVar {
+  return { name, valueFrom: { fieldRef: { fieldPath: `metadata.annotations['${annotation}']` } } };
+}

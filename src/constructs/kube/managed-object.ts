@@ -1,6 +1,8 @@
 import { ApiObject, type ApiObjectProps, type Chart, type JsonPatch } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { HASH_SUFFIX } from '../../contract/inventory.js';
+import { REVISION_ANNOTATION } from '../../contract/names.js';
+import { amountOf } from '../schema/quantities.js';
 import { contentHash, deepCopy, withSortedKeys } from './json.js';
 
 /** The context key of the list of a topology's objects. */
@@ -65,7 +67,15 @@ export class ManagedObject extends ApiObject {
   override toJson(): ApiObjectProps {
     const manifest = this.customized();
     const { metadata, spec } = manifest;
-    return { ...manifest, ...this.withFinalRevisions({ metadata, ...(spec && { spec }) }, []) };
+    return { ...manifest, ...this.withFinalRevisions({ metadata, ...(spec && { spec: this.stamped(spec) }) }, []) };
+  }
+
+  /** Returns a StatefulSet's spec with the revision in its pod template. The revision is a hash of the rest. */
+  private stamped(spec: { readonly template?: { readonly metadata?: { readonly annotations?: object } } }): object {
+    const { template } = spec;
+    if (this.kind !== 'StatefulSet' || !template) return spec;
+    const annotations = { ...template.metadata?.annotations, [REVISION_ANNOTATION]: this.revision };
+    return { ...spec, template: { ...template, metadata: withSortedKeys({ ...template.metadata, annotations }) } };
   }
 
   /** Replaces this object with a copy in `chart`, which still belongs to the topology. */
@@ -81,7 +91,7 @@ export class ManagedObject extends ApiObject {
   }
 
   private contentOf({ spec, data, binaryData }: ApiObjectProps): unknown {
-    return withSortedKeys(this.hasHashedName ? { spec, data, binaryData } : spec?.template);
+    return withSortedKeys(this.hasHashedName ? { spec, data, binaryData } : withPlainAmounts(spec?.template));
   }
 
   /** @param referrers The objects whose revisions are being computed. A patch can make two objects refer to each other. */
@@ -100,4 +110,11 @@ export class ManagedObject extends ApiObject {
         : text;
     return deepCopy(value, (text) => this.peers.reduce(update, text));
   }
+}
+
+/** Kubernetes replaces no pod if only the spelling of a quantity changes, as from 0.5 to 500m, so the revision must not. */
+function withPlainAmounts(template: unknown): unknown {
+  const plain = (key: string, value: unknown) =>
+    /^(cpu|memory|ephemeral-storage|sizeLimit)$/.test(key) ? (amountOf(value) ?? value) : value;
+  return JSON.parse(JSON.stringify(template ?? null, plain));
 }

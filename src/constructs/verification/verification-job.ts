@@ -2,17 +2,24 @@ import program from 'program:programs/verify/main.ts';
 import { Duration } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { RECREATED_BY_FLUX } from '../../contract/gitops.js';
-import { type Labels, objectNames } from '../../contract/names.js';
+import { type Labels, objectNames, VERIFIES_ANNOTATION } from '../../contract/names.js';
 import { PASSWORD_FILE, PROGRAM_DIR, TLS_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import {
   CHECKS_TIMEOUT_MS,
   DEFAULT_READY_TIMEOUT_SECONDS,
   DRILL_ALLOWANCE_MS,
+  readyTimeoutCount,
 } from '../../contract/verification-limits.js';
 import { VERIFICATION_USER } from '../../redis/internal-users.js';
 import type { ProxyRole } from '../access/haproxy.js';
-import { type ContainerResources, container, NAMESPACE_VARIABLE, variables } from '../kube/container.js';
+import {
+  annotationVariable,
+  type ContainerResources,
+  container,
+  NAMESPACE_VARIABLE,
+  variables,
+} from '../kube/container.js';
 import { contentHash } from '../kube/json.js';
 import { KubeJob } from '../kube/k8s.js';
 import { addWorkload, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
@@ -79,7 +86,7 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
   readonly resources: ContainerResources;
   /** The name of the pod's ServiceAccount. @default - the namespace's default ServiceAccount */
   readonly serviceAccount?: string;
-  /** The revisions of the workloads that the Job checks. A new revision gives a new Job. @default - none */
+  /** The revisions of the workloads that the Job checks. A new revision gives a new Job, which waits for it. @default - none */
   readonly revisions?: readonly string[];
 }
 
@@ -89,8 +96,7 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
  * report.
  *
  * A Job's template is immutable, so the Job's name contains a hash of its spec, and a changed topology gets a new Job.
- * That Job starts while pods still run the previous settings, so it is retried until `readyTimeout`. The pods of failed
- * attempts keep their reports. The Job is not an Argo CD hook, because a sync that waits for a hook blocks all later
+ * That Job waits until every server and Sentinel pod has been replaced, and then runs its checks once. It is not an Argo CD hook, because a sync that waits for a hook blocks all later
  * commits, including a revert.
  */
 export class VerificationJob extends TopologyResource {
@@ -105,12 +111,13 @@ export class VerificationJob extends TopologyResource {
     const meta = metadata(props, `${props.topology}-verify`, 'verification');
     this.configMapNames = addProgram(this, 'Program', props, meta, { file: PROGRAM_FILE, text: program });
 
+    const waitSeconds = this.readyTimeout.toSeconds() * readyTimeoutCount(props.pods.length);
     const spec = {
       suspend: props.stopped || undefined,
-      // A drill is never repeated, because a second failover could hide the lost writes of the first.
-      backoffLimit: props.drill ? 0 : retriesWithin(this.readyTimeout),
+      // A second attempt could hide a problem, such as the lost writes of a drill.
+      backoffLimit: 0,
       podFailurePolicy: IGNORE_DISRUPTIONS,
-      activeDeadlineSeconds: this.readyTimeout.toSeconds() + workSeconds(props.drill) + START_ALLOWANCE.toSeconds(),
+      activeDeadlineSeconds: waitSeconds + workSeconds(props.drill) + START_ALLOWANCE.toSeconds(),
       ttlSecondsAfterFinished: props.ttl?.toSeconds(),
       template: this.template(props),
     };
@@ -125,7 +132,7 @@ export class VerificationJob extends TopologyResource {
       ...secretVolume('password', props.secrets.users.get(VERIFICATION_USER), props),
       ...clientTlsVolume(props.tls, props),
     ];
-    const checked = props.revisions && { 'cdk8s-redis-sentinel/verifies': props.revisions.join(' ') };
+    const checked = props.revisions && { [VERIFIES_ANNOTATION]: props.revisions.join(' ') };
     return podTemplate({
       ...props,
       pod: { ...props.pod, annotations: { ...props.pod?.annotations, ...checked } },
@@ -172,21 +179,16 @@ export class VerificationJob extends TopologyResource {
       name: 'verify',
       image: props.image,
       command: ['node', `${PROGRAM_DIR}/${PROGRAM_FILE}`],
-      env: [...(props.tls ? [NAMESPACE_VARIABLE] : []), ...variables(environment)],
+      env: [
+        ...(props.tls ? [NAMESPACE_VARIABLE] : []),
+        ...variables(environment),
+        // `cdkrs verify` replaces the annotation with the revisions in the cluster.
+        ...(props.revisions ? [annotationVariable('REVISIONS', VERIFIES_ANNOTATION)] : []),
+      ],
       resources: props.resources,
       volumeMounts: mountsOf(volumes),
     });
   }
-}
-
-/**
- * Returns the number of retries that spans `timeout`. Kubernetes waits 10 s before the first retry, and doubles the
- * delay each time, up to 6 minutes.
- */
-function retriesWithin(timeout: Duration): number {
-  let retries = 0;
-  for (let waited = 0; waited < timeout.toSeconds(); retries++) waited += Math.min(10 * 2 ** retries, 360);
-  return retries;
 }
 
 function login({ servers, sentinels }: Secrets): Record<string, string> {

@@ -69,7 +69,10 @@ export interface VerificationOptions {
   readonly drill?: Drill;
   /** The image of the verification Job. It must contain Node.js 26 or newer. @default - the agents' image */
   readonly image?: string;
-  /** The time that the Job waits for the topology to become ready, in whole seconds. @default Duration.minutes(5) */
+  /**
+   * The time that the Job waits for each pod of a rolling update, and then for the topology to become ready, in whole seconds.
+   * @default Duration.minutes(5)
+   */
   readonly readyTimeout?: Duration;
   /**
    * The time after which Kubernetes deletes the finished Job, in whole seconds. A GitOps tool then recreates the

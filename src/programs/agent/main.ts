@@ -76,7 +76,14 @@ async function run(settings: AgentSettings): Promise<void> {
   const all = createEndpoints(
     clock,
     waiting,
-    { start, volume, requirements, listeners, transition: settings.tls?.transition?.stage },
+    {
+      start,
+      volume,
+      requirements,
+      listeners,
+      transition: settings.tls?.transition?.stage,
+      revision: settings.revision,
+    },
     () => agent,
   );
   const certificate = () => agent?.context.tlsStore?.secureContext;

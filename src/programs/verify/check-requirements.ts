@@ -37,11 +37,12 @@ export async function requirementsMet({ settings: { memberAgents = [] } }: Check
 }
 
 /**
- * Runs `wait`, and interrupts it as soon as an agent reports that its pod cannot start.
+ * Runs `wait`, and interrupts it as soon as an agent reports that its pod cannot start. A pod of another revision is
+ * ignored, because the rollout may be about to repair it.
  * @throws Unhealthy with that agent's reason
  */
 export async function unlessStartIsBlocked<T>(
-  { memberAgents = [] }: ProgramSettings,
+  { memberAgents = [], revisions }: ProgramSettings,
   stop: AbortSignal,
   wait: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
@@ -49,7 +50,10 @@ export async function unlessStartIsBlocked<T>(
   const watch = async (): Promise<never> => {
     for (;;) {
       await sleep(WATCH_INTERVAL_MS, undefined, { signal: done.signal });
-      const results = memberAgents.map(async (agent) => unmetIn(agent, await statusOf(agent)));
+      const results = memberAgents.map(async (agent) => {
+        const status = await statusOf(agent);
+        return revisions?.includes(status.revision ?? '') === false ? [] : unmetIn(agent, status);
+      });
       assertNone(valuesOf(await Promise.allSettled(results)).filter(({ blocksStart }) => blocksStart));
     }
   };

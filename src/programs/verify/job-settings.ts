@@ -50,6 +50,8 @@ export interface ProgramSettings {
   readonly agentPort?: number;
   /** The agents of all pods with a server or a Sentinel. Without them, the pods' requirements are not checked. */
   readonly memberAgents?: readonly Address[];
+  /** The revisions of the pods that the Job waits for. Undefined if it checks whichever pods are running. */
+  readonly revisions?: readonly string[];
   /**
    * The ACL user for the servers and Sentinels.
    * @default - the default user
@@ -107,6 +109,7 @@ export function readSettings(environment: Environment): ProgramSettings {
       maxLagSeconds: read.number('EXPECTED_MAX_LAG', 0),
       agentPort: read.has('AGENT_PORT') ? read.number('AGENT_PORT', 1) : undefined,
       memberAgents: read.has('MEMBER_AGENTS') ? read.addresses('MEMBER_AGENTS') : undefined,
+      revisions: read.optional('REVISIONS')?.match(/\S+/g) ?? undefined,
       user: read.optional('USER_NAME'),
       password,
       withoutPassword: read.has('WITHOUT_PASSWORD')

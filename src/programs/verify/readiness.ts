@@ -64,15 +64,19 @@ export function unsettled(survey: Survey, settings: ProgramSettings): string[] {
 }
 
 /**
- * Lists the servers and Sentinels that one Sentinel does not yet see as up. Stale entries in that Sentinel's lists are
- * not reported here, because waiting does not remove them.
+ * Lists the servers and Sentinels that one Sentinel does not yet see as up, and those that it still lists after they have
+ * left. Its agent removes such entries within about a minute.
  */
 function unsettledView(view: SentinelReplies, settings: ProgramSettings): string[] {
   const up = (peers: readonly SentinelPeer[]) => peers.filter((one) => downFlags(one) === '').length;
   const masterFlags = downFlags(view.master);
   const others = settings.sentinels.length - 1;
   const replicas = settings.servers - 1;
+  const hasDeparted = (peers: readonly SentinelPeer[], expected: number) =>
+    peers.length > Math.max(expected, up(peers));
+  const isOutdated = hasDeparted(view.otherSentinels, others) || hasDeparted(view.replicas, replicas);
   return [
+    ...(isOutdated ? ['still lists a pod that has left'] : []),
     ...(masterFlags === '' ? [] : [`sees the master as ${masterFlags}`]),
     ...(up(view.otherSentinels) < others ? [`sees ${up(view.otherSentinels)} of ${others} other Sentinels`] : []),
     ...(up(view.replicas) < replicas ? [`sees ${up(view.replicas)} of ${replicas} replicas`] : []),

@@ -23,6 +23,7 @@ import { runDrill } from './drill.js';
 import { messageOf, Unhealthy, Unknown } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
 import { settledSurvey, waitUntilReady, waitWhileReceiving } from './readiness.js';
+import { waitForRollout } from './rollout.js';
 import { mastersOf, type Survey } from './survey.js';
 
 export interface VerificationListener {
@@ -52,8 +53,7 @@ export async function verify(
       listener.checked(check);
     },
   };
-  const deadline = Date.now() + settings.readyTimeoutSeconds * 1000;
-  const ready = await becomeReady(settings, recordingListener, stop);
+  const { ready, deadline } = await becomeReady(settings, recordingListener, stop);
   if (ready !== undefined)
     await runChecks(settings, [...basicChecks, ...deeperChecks(settings)], recordingListener, stop);
   if (ready !== undefined && settings.services.length > 0 && checks.every(({ verdict }) => verdict === 'healthy')) {
@@ -68,18 +68,21 @@ async function becomeReady(
   settings: ProgramSettings,
   listener: VerificationListener,
   stop: AbortSignal,
-): Promise<Survey | undefined> {
+): Promise<{ readonly ready?: Survey; readonly deadline: number }> {
   const began = Date.now();
   let ready: Survey | undefined;
+  let deadline = began;
   const wait = async (signal: AbortSignal) => {
-    const deadline = began + settings.readyTimeoutSeconds * 1000;
+    await waitForRollout(settings, listener.waiting, signal);
+    const updatedAt = Date.now();
+    deadline = updatedAt + settings.readyTimeoutSeconds * 1000;
     const copy = await waitWhileReceiving(settings, listener.waiting, signal, deadline);
     if (copy !== undefined) return copy;
-    ready = await waitUntilReady(settings, listener.waiting, signal, began);
+    ready = await waitUntilReady(settings, listener.waiting, signal, updatedAt);
     return `${describe(ready)} after ${((Date.now() - began) / 1000).toFixed(1)} s`;
   };
   listener.checked(await timedCheck('readiness', () => unlessStartIsBlocked(settings, stop, wait)));
-  return ready;
+  return { ready, deadline };
 }
 
 async function runChecks(

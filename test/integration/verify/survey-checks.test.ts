@@ -255,10 +255,11 @@ describe('the wait for readiness', () => {
     expect(missing(survey({ named: 's1:6379' }, { online: [] }, 'closed'), SETTINGS)).toEqual([]);
   });
 
-  test('does not wait for a stale entry to disappear', () => {
+  test('waits until the agent has removed a pod that has left', () => {
     const ghost = { ...REPLICA_1, id: 'x', host: 'x', port: 1, flags: ['s_down'] };
-    expect(unsettled(survey({ otherSentinels: [OTHER_0, OTHER_1, ghost] }), SETTINGS)).toEqual([]);
-    expect(unsettled(survey({ replicas: [REPLICA_1, REPLICA_2, ghost] }), SETTINGS)).toEqual([]);
+    const waiting = [expect.stringContaining('still lists a pod that has left')];
+    expect(unsettled(survey({ otherSentinels: [OTHER_0, OTHER_1, ghost] }), SETTINGS)).toEqual(waiting);
+    expect(unsettled(survey({ replicas: [REPLICA_1, REPLICA_2, ghost] }), SETTINGS)).toEqual(waiting);
   });
 });
 

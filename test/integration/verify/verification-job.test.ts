@@ -79,13 +79,11 @@ describe('the verification Job', () => {
     expect(synth().construct.name).toBe(synth().job.metadata.name);
   });
 
-  test('is retried during the readiness timeout unless it is a drill, and has a longer deadline', () => {
+  test('runs once, and its deadline allows the readiness timeout for each pod', () => {
     const { job, pod } = synth({ readyTimeout: Duration.minutes(10) });
-    // The delays of 10, 20, 40, 80, 160 and 320 s are the fewest that span ten minutes.
-    expect(job.spec.backoffLimit).toBe(6);
-    expect(synth({ drill: Drill.switchover() }).job.spec.backoffLimit).toBe(0);
+    expect(job.spec.backoffLimit).toBe(0);
     expect(pod.spec.restartPolicy).toBe('Never');
-    expect(job.spec.activeDeadlineSeconds).toBeGreaterThan(600 + 60);
+    expect(job.spec.activeDeadlineSeconds).toBeGreaterThan(600 * (PROPS.pods.length + 1) + 60);
     expect(job.spec.ttlSecondsAfterFinished).toBeUndefined();
     expect(synth({ ttl: Duration.hours(1) }).job.spec.ttlSecondsAfterFinished).toBe(3600);
   });

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { KubeObject, Resource } from '../../../src/cli/shared/kubernetes.js';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { anotherRun, verificationOf } from '../../../src/cli/verify/run.js';
-import { labels as labelsOf } from '../../../src/contract/names.js';
+import { labels as labelsOf, REVISION_ANNOTATION, VERIFIES_ANNOTATION } from '../../../src/contract/names.js';
 import { Drill } from '../../../src/index.js';
 import { MAIN } from './command.js';
 import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
@@ -290,6 +290,16 @@ describe('verify', () => {
     expect(deleted).toMatch(
       /^--namespace caches delete job\/cache-verify-[0-9a-f]{8} networkpolicy\/cache-verify (configmap\/cache-verify-[0-9a-f]{8} )+--ignore-not-found --wait=false$/,
     );
+  });
+
+  test("waits for the rollout of the StatefulSet in the cluster, not for the file's revision", async () => {
+    const listing = JSON.parse((VERIFY['get pods,statefulsets'] as { out: string }).out);
+    const { spec } = listing.items.find(({ kind }: KubeObject) => kind === 'StatefulSet');
+    spec.template = { ...spec.template, metadata: { annotations: { [REVISION_ANNOTATION]: 'cache-applied' } } };
+    const standIn = new FakeKubectl({ ...VERIFY, 'get pods,statefulsets': { out: json(listing) } }, FILES);
+    await standIn.run('verify', 'cache.yaml');
+    const job = JSON.parse(standIn.calls.find(({ stdin }) => stdin)?.stdin ?? '').items.at(-1);
+    expect(job.spec.template.metadata.annotations).toEqual({ [VERIFIES_ANNOTATION]: 'cache-applied' });
   });
 
   test('neither creates nor deletes objects that already exist', async () => {

@@ -12,6 +12,8 @@ export type EngineProgram = 'redis' | 'valkey';
 export interface AgentSettings extends Policy {
   readonly namespace: string;
   readonly podName: string;
+  /** The identifier of the pod's template, which the verification Job waits for. */
+  readonly revision?: string;
   /** The pod's ordinal in its StatefulSet. */
   readonly ordinal: number;
   readonly topology: string;
@@ -108,6 +110,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
     ...readPolicy(read),
     namespace: read.text('NAMESPACE'),
     podName,
+    revision: read.optional('REVISION'),
     ordinal,
     topology: read.text('TOPOLOGY'),
     masterName: read.text('MASTER_NAME', /^[\w.-]+$/, 'letters, digits, dots, dashes and underscores'),

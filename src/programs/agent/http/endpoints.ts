@@ -35,13 +35,14 @@ interface PodParts {
   readonly listeners: readonly DualModeListener[];
   /** The value of `tls.transition`, while TLS is being turned on or off. */
   readonly transition?: string;
+  readonly revision?: string;
 }
 
 /** Creates the agent's HTTP endpoints. `running` returns undefined until the agent has started. */
 export function createEndpoints(
   clock: Clock,
   waiting: WaitTracker,
-  { start, volume, requirements, listeners, transition }: PodParts,
+  { start, volume, requirements, listeners, transition, revision }: PodParts,
   running: () => Agent | undefined,
 ): AgentEndpoints {
   const startupReason = () => waiting.reasons.get('agent')?.reason ?? 'the agent is starting';
@@ -88,13 +89,15 @@ export function createEndpoints(
     status() {
       const agent = running();
       const { unmet, isTestingSentinel } = requirements;
-      if (!agent) return { version: AGENT_STATUS_VERSION, conditions: conditionsOf({ unmet }), waiting: waiting.all() };
+      if (!agent)
+        return { version: AGENT_STATUS_VERSION, revision, conditions: conditionsOf({ unmet }), waiting: waiting.all() };
       const { observed, memory, decision } = agent;
       const { why, needs, waiting: server } = decision ?? {};
       const password = agent.tasks.passwordRotation.status.text;
       const facts = { ...factsOf(agent, volume), unmet };
       return {
         version: AGENT_STATUS_VERSION,
+        revision,
         conditions: conditionsOf(facts),
         isTestingSentinel,
         workload: facts.workload,
