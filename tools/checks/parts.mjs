@@ -43,7 +43,7 @@ function faultCatalogue(profile, engine) {
     name: `faults-${profile}`,
     about: `The fault catalogue in the ${profile} profile, on ${engine}`,
     minutes: 60,
-    needs: ON_CLUSTER,
+    needs: [...ON_CLUSTER, 'engines'],
     onCluster: true,
     env: { FAULT_PROFILES: profile, FAULT_ENGINES: engine, FAULT_SUITE: 'skip' },
     steps: [vitest('--mode=faults')],
@@ -140,11 +140,12 @@ const RELEASE = [
   {
     name: 'power-loss',
     about: 'Overlapping faults and power cuts in the durable profile, on both engines',
-    minutes: 30,
+    minutes: 45,
     needs: [...ON_MACHINES, 'newest-redis'],
     steps: ['redis', 'valkey'].flatMap((engine) => [
       asRoot(program('test/e2e/power-loss', `--engine=${engine}`, '--runs=2')),
       asRoot(program('test/e2e/power-loss', `--engine=${engine}`, '--runs=1', '--cuts=12')),
+      asRoot(program('test/e2e/power-loss', `--engine=${engine}`, '--runs=1', '--rounds=30')),
     ]),
   },
   {
@@ -172,7 +173,7 @@ const RELEASE = [
     name: 'faults-sabotage',
     about: "The proof that the fault catalogue detects lost writes, with the agent's safety rules disabled",
     minutes: 8,
-    needs: ON_CLUSTER,
+    needs: [...ON_CLUSTER, 'engines'],
     onCluster: true,
     steps: [vitest('--mode=faults', 'faults/suite')],
   },

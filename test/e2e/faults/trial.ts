@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { REDIS_PORT } from '../../../src/contract/ports.js';
 import { evaluateFault } from '../../support/load/evaluate.js';
 import { type FaultEntry, formatEntry, parseHistory } from '../../support/load/history.js';
+import { auditProblems } from '../cluster/support/audit.js';
 import { resultsFolder } from '../cluster/support/environment.js';
 import { nodeOf } from '../cluster/support/faults.js';
 import { Load } from '../cluster/support/load.js';
@@ -23,7 +24,7 @@ const LEAD = 1000;
 /** How long to keep waiting for recovery beyond the guaranteed time, in seconds. */
 const TIMEOUT_MS = 60;
 
-/** Injects a fault under load, saves the history, and checks it against the guarantees. */
+/** Injects a fault under load, saves the history, checks it against the guarantees, and audits the copies. */
 export async function tryFault(stage: Stage, fault: CatalogueFault, order?: Outcome['order']): Promise<Outcome> {
   const { deployment, facts } = stage;
   const promises = fault.promises(facts);
@@ -43,6 +44,7 @@ export async function tryFault(stage: Stage, fault: CatalogueFault, order?: Outc
   await sleep(LEAD);
 
   const texts = await Promise.all([load.collect(), pinned?.collect() ?? '']);
+  const differences = times.healthy ? await auditProblems(deployment) : [];
   if (fault.tidy && times.healthy) await fault.tidy(await targetOf(stage));
   const window = load.clock.there(fault.name, times.from, times.to);
   const entry: FaultEntry = {
@@ -60,7 +62,7 @@ export async function tryFault(stage: Stage, fault: CatalogueFault, order?: Outc
 
   const found = evaluateFault(parseHistory(text));
   const measure = { writers: writers + (pinned ? 1 : 0), maxLag: facts.maxLag, slack };
-  const problems = [problem, wrong].filter((text) => text !== undefined);
+  const problems = [problem, wrong, ...differences].filter((text) => text !== undefined);
   const broken = [...problems, ...brokenGuarantees(found, promises, measure)];
   const topology = { profile: facts.profile, engine: facts.engine, version: stage.version };
   const secured = isSecured ? true : undefined;

@@ -9,6 +9,7 @@ import { Engine, Profile } from '../../../src/index.js';
 import { acknowledged, masterTerms } from '../../integration/topology/support/master-terms.js';
 import { rehearsed } from '../../integration/topology/support/rehearsed.js';
 import { hasEngine } from '../../support/agent/engine.js';
+import { auditAfterTest } from '../../support/audit/rehearsal.js';
 import { isLong } from '../../support/long.js';
 import { canRunMachines, Machines } from '../../support/machines/machines.js';
 
@@ -137,11 +138,13 @@ export function untilCondition({ rehearsal }: Trial, pod: string, condition: str
   return rehearsal.until(isReported, `${pod} does not report ${condition}`, { everyMs: 500 });
 }
 
-/** Waits until the topology is healthy and accepts writes. Then stops the writer, and returns its report. */
+/** Waits until the topology is healthy and accepts writes. Then stops the writer, audits the copies, and returns the writer's report. */
 export async function recovered({ rehearsal, writer }: Trial) {
   await rehearsal.healthy();
   await acknowledged(rehearsal, writer, 20);
-  return { ...(await writer.report()), masters: masterTerms(writer.acks) };
+  const report = await writer.report();
+  await auditAfterTest(rehearsal);
+  return { ...report, masters: masterTerms(writer.acks) };
 }
 
 /** Expects that the master has never changed, and that no write has failed. */

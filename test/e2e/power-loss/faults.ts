@@ -44,11 +44,23 @@ export const FAULTS = {
   'power cut of two pods': (target) => cutPower(target, [target.pod, target.others[0]]),
   'power cut of all pods': (target) => cutPower(target, [target.pod, ...target.others]),
   'volume lost': loseVolume,
+  rewrite,
   switchover,
   'SENTINEL FAILOVER': sentinelFailover,
 } satisfies Record<string, Fault>;
 
 export type FaultName = keyof typeof FAULTS;
+
+/** The faults that make a server load or replace its files. A restarted server gets a full sync. */
+export const ROUND_FAULTS: readonly FaultName[] = [
+  'server killed',
+  'pod killed',
+  'pod deleted',
+  'power cut of one pod',
+  'power cut of all pods',
+  'rewrite',
+  'switchover',
+];
 
 export interface PlannedFault {
   readonly name: FaultName;
@@ -59,8 +71,8 @@ export interface PlannedFault {
 }
 
 /** Draws two to five faults, of which at most one is a lost volume. Half of them target the master. */
-export function planBurst(random: Random): PlannedFault[] {
-  let names = Object.keys(FAULTS) as FaultName[];
+export function planBurst(random: Random, choices = Object.keys(FAULTS) as readonly FaultName[]): PlannedFault[] {
+  let names = choices;
   return Array.from({ length: 2 + random.below(4) }, () => {
     const name = random.pick(names);
     if (name === 'volume lost') names = names.filter((other) => other !== name);
@@ -134,6 +146,10 @@ async function loseVolume({ machines, pod, durationMs }: FaultTarget): Promise<b
     await Promise.all([machines.disk(pod).erase(), sleep(durationMs)]);
   });
   return true;
+}
+
+async function rewrite({ machines: { rehearsal }, pod }: FaultTarget): Promise<boolean> {
+  return (await rehearsal.view.redis(pod, 'BGREWRITEAOF').catch(() => undefined)) !== undefined;
 }
 
 async function switchover({ machines: { rehearsal }, master }: FaultTarget): Promise<boolean> {

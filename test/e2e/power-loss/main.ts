@@ -1,8 +1,9 @@
 // node bench/run.mjs test/e2e/power-loss [--engine redis] [--seed 1] [--runs 6] [--faults 50] [--checkout .] [--keep]
 //   Rehearses a durable topology on disks that lose power, under random overlapping faults. Prints one line of JSON for each
-//   run, and exits with 1 if a run loses a write, is not linearizable, or does not recover. See bench/records/durability.md.
+//   run, and exits with 1 if a run loses a write, is not linearizable, fails an audit of the copies, or does not recover. See bench/records/durability.md.
 //   --seed      The seed of the first run. It determines the faults, but not the timing of the processes.
 //   --faults    The minimum number of faults in each run.
+//   --rounds    Instead, this many bursts of crashes, rewrites, switchovers and power cuts, with an audit after each.
 //   --cuts      Instead of random faults, cuts the power of all pods this many times in each run. Prints a line for each cut.
 //   --during    With --cuts, the comma-separated activities that the cuts interrupt in turn; writes, rewrite, sync, restore,
 //               stop (a replica saves its snapshot) or resume (it loads the snapshot and rewrites its AOF).
@@ -30,6 +31,7 @@ export async function main(args: readonly string[]): Promise<number> {
       seed: { type: 'string', default: '1' },
       runs: { type: 'string', default: '6' },
       faults: { type: 'string', default: '50' },
+      rounds: { type: 'string' },
       cuts: { type: 'string' },
       during: { type: 'string', default: Object.keys(ACTIVITIES).join(',') },
       profile: { type: 'string', default: 'durable' },
@@ -37,12 +39,13 @@ export async function main(args: readonly string[]): Promise<number> {
       keep: { type: 'boolean', default: false },
     },
   });
-  const positive = (name: 'seed' | 'runs' | 'faults' | 'cuts') => {
+  const positive = (name: 'seed' | 'runs' | 'faults' | 'rounds' | 'cuts') => {
     if (/^[1-9]\d*$/.test(values[name] ?? '')) return Number(values[name]);
     throw new Error(`--${name} must be a positive whole number, got '${values[name]}'.`);
   };
   const [firstSeed, runs, faults] = [positive('seed'), positive('runs'), positive('faults')];
   const cuts = values.cuts === undefined ? undefined : positive('cuts');
+  const rounds = values.rounds === undefined ? undefined : positive('rounds');
   const activities = parseActivities(values.during);
   const { profile } = values;
   // Only a topology with backups can be restored in place.
@@ -68,8 +71,8 @@ export async function main(args: readonly string[]): Promise<number> {
       };
       const result = cuts
         ? await new OutageRun(machines, random).run(cuts, activities, print)
-        : await new FaultRun(machines).run(random, faults);
-      const isConsistent = 'cuts' in result ? !result.error : result.linearizable === 'yes';
+        : await new FaultRun(machines).run(random, faults, rounds);
+      const isConsistent = !result.error && ('cuts' in result || result.linearizable === 'yes');
       const passed = isConsistent && (result.lost === 0 || profile !== 'durable');
       if (!passed) failures++;
       keep ||= !passed;

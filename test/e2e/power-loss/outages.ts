@@ -8,6 +8,7 @@ import { jobOptions } from '../../integration/restore/job-options.js';
 import { foreignBackup } from '../../integration/restore/support.js';
 import { populate } from '../../integration/topology/support/data.js';
 import { onVolume } from '../../integration/topology/support/volume.js';
+import { assertEqualCopies } from '../../support/audit/rehearsal.js';
 import { incarnationOf } from '../../support/feeder-client.js';
 import type { Machines } from '../../support/machines/machines.js';
 
@@ -94,7 +95,7 @@ export interface OutageResult {
   error?: string;
 }
 
-/** One topology whose pods all lose power at once, again and again. It must recover without an operator each time. */
+/** One topology whose pods all lose power at once, again and again. Each time, it must recover without an operator, and pass the audit. */
 export class OutageRun {
   private readonly rehearsal: Rehearsal;
 
@@ -116,6 +117,7 @@ export class OutageRun {
         const during = activities[index % activities.length] as ActivityName;
         const cut = during === 'restore' ? await this.cutRestore(index) : await this.cut(during);
         onCut(cut);
+        await assertEqualCopies(this.rehearsal);
         result.cuts++;
         result.lost += cut.lost;
       }

@@ -2,11 +2,12 @@ import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Random } from '../../../simulator/model/random.js';
+import { assertEqualCopies } from '../../support/audit/rehearsal.js';
 import type { Machines } from '../../support/machines/machines.js';
 import type { Linearizability } from '../durability/history.js';
 import { Workload } from '../durability/workload.js';
 import { relayClients } from './clients.js';
-import { FAULTS, type FaultName, type PlannedFault, planBurst } from './faults.js';
+import { FAULTS, type FaultName, type PlannedFault, planBurst, ROUND_FAULTS } from './faults.js';
 
 const CLIENT_PAUSE_MS = 30;
 /** The number of new set members that must be acknowledged after each burst, so that the next has writes to lose. */
@@ -20,6 +21,11 @@ export interface RunResult {
   overlapping: number;
   /** The time from the end of each burst to the next acknowledged write. */
   readonly recoveryMs: number[];
+  /** The number of audits of the copies. The first that fails ends the run. */
+  audits: number;
+  /** The number of full syncs and of rewrites that the servers have logged. Clients write all the time. */
+  fullSyncs?: number;
+  rewrites?: number;
   /** The number of set members whose write was acknowledged. */
   acknowledged?: number;
   /** The number of those that were acknowledged while a fault was active. */
@@ -34,7 +40,13 @@ export interface RunResult {
 
 /** One topology under bursts of overlapping faults. A burst starts once writes work again, even if a pod is still recovering. */
 export class FaultRun {
-  private readonly result: RunResult = { faults: {}, overlapping: 0, recoveryMs: [], acknowledgedInFaults: 0 };
+  private readonly result: RunResult = {
+    faults: {},
+    overlapping: 0,
+    recoveryMs: [],
+    acknowledgedInFaults: 0,
+    audits: 0,
+  };
   private readonly workload: Workload;
   private injected = 0;
   private active = 0;
@@ -44,26 +56,42 @@ export class FaultRun {
     this.workload = new Workload(relayClients(machines.rehearsal.endpoints), [], CLIENT_PAUSE_MS);
   }
 
-  /** Injects at least `faults` faults. Writes faults.log and history.json to the rehearsal's folder. */
-  async run(random: Random, faults: number): Promise<RunResult> {
+  /**
+   * Injects at least `faults` faults. Writes faults.log and history.json to the rehearsal's folder.
+   * @param rounds If given, the number of bursts instead. Each is then followed by a full recovery and an audit.
+   */
+  async run(random: Random, faults: number, rounds?: number): Promise<RunResult> {
     const { workload, result } = this;
     const { rehearsal } = this.machines;
     try {
       await workload.start();
       await this.untilWritten(WRITES_BETWEEN_BURSTS);
-      while (this.injected < faults) await this.runBurst(planBurst(random));
+      while (rounds ? result.audits < rounds : this.injected < faults) {
+        await this.runBurst(planBurst(random, rounds ? ROUND_FAULTS : undefined));
+        if (rounds) await this.audit();
+      }
       await rehearsal.healthy(RECOVERY_TIMEOUT_MS);
       const { clients, linearizable } = await workload.finish();
       result.lost = clients.reduce((sum, { lost }) => sum + lost, 0);
       result.linearizable = linearizable;
+      await this.audit();
     } catch (error) {
       result.error = (error as Error).message.split('\n==>')[0];
     }
     workload.close();
+    const logs = rehearsal.servers.map((pod) => rehearsal.log(pod, 'redis')).join();
+    result.fullSyncs = logs.match(/REPLICA sync: Finished with success/g)?.length ?? 0;
+    result.rewrites = logs.match(/AOF rewrite finished successfully/g)?.length ?? 0;
     result.acknowledged = workload.acknowledgedCount;
     result.operations = workload.history.filter(({ end }) => end !== undefined).length;
     writeFileSync(join(rehearsal.folder, 'history.json'), JSON.stringify(workload.history));
     return result;
+  }
+
+  private async audit(): Promise<void> {
+    await this.machines.rehearsal.healthy(RECOVERY_TIMEOUT_MS);
+    await assertEqualCopies(this.machines.rehearsal);
+    this.result.audits++;
   }
 
   private async runBurst(burst: readonly PlannedFault[]): Promise<void> {

@@ -187,7 +187,7 @@ export class Deployment {
   }
 
   /** Returns the administrator's current password. */
-  private async adminPassword(): Promise<string> {
+  async adminPassword(): Promise<string> {
     const { data } = await this.kubectl.get<Secret>('secret', this.manifest.internalSecret.name);
     return derivedPassword(Buffer.from(data.password ?? '', 'base64').toString(), ADMIN_USER);
   }

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { Dialogue } from './dialogue.js';
 import type { KubeObject } from './objects.js';
 
@@ -72,6 +73,17 @@ export class Kubectl {
   /** Returns a line-based session with a command in a container. */
   dialogue(pod: string, container: string, command: readonly string[]): Dialogue {
     return new Dialogue(this.program, this.inNamespace(['exec', '-i', pod, '-c', container, '--', ...command]));
+  }
+
+  /** Forwards a free port of 127.0.0.1 to a pod's port, until the result is disposed of. */
+  async forward(pod: string, port: number): Promise<Disposable & { readonly port: number }> {
+    const args = this.inNamespace(['port-forward', '--address', '127.0.0.1', pod, `:${port}`]);
+    const child = spawn(this.program, args, { stdio: ['ignore', 'pipe', 'ignore'] });
+    const [output] = await Promise.race([once(child.stdout, 'data'), once(child, 'exit')]);
+    const local = /127\.0\.0\.1:(\d+)/.exec(String(output))?.[1];
+    if (!local) throw new Error(`kubectl ${args.join(' ')} has failed: ${output}`);
+    child.stdout.resume();
+    return { port: Number(local), [Symbol.dispose]: () => void child.kill() };
   }
 
   /** Returns a container's complete log. */

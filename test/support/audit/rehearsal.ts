@@ -1,0 +1,40 @@
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { type AuditOptions, type AuditResult, audit, problemsOf } from './audit.js';
+import { localFiles } from './fresh-engine.js';
+
+/** A test may end with servers that are stopped, paused or very large, which must not delay it for long. */
+const AFTER_TEST: AuditOptions = { timeoutMs: 1000, maxKeys: 5000 };
+
+const differing = new WeakSet<Rehearsal>();
+
+function auditServers({ servers, endpoints }: Rehearsal, options?: AuditOptions): Promise<AuditResult> {
+  const { addressOf, serverPort, adminOf, tlsOf } = endpoints;
+  const endpointOf = (pod: string) => ({ host: addressOf(pod), port: serverPort, ...adminOf(pod), tls: tlsOf(pod) });
+  return audit(
+    servers.map((name) => ({ name, endpoint: endpointOf(name), files: localFiles })),
+    options,
+  );
+}
+
+/** Audits the copies of a healthy rehearsal. Returns the differences, and every copy that could not be audited. */
+export async function auditProblems(rehearsal: Rehearsal): Promise<string[]> {
+  return problemsOf(await auditServers(rehearsal));
+}
+
+/** Declares that a test makes the copies differ on purpose, and leaves them so. */
+export function leavesCopiesDifferent(rehearsal: Rehearsal): void {
+  differing.add(rehearsal);
+}
+
+/** Audits the servers that a test has left running. Throws if a copy differs. */
+export async function auditAfterTest(rehearsal: Rehearsal): Promise<void> {
+  if (differing.has(rehearsal)) return;
+  const { differences } = await auditServers(rehearsal, AFTER_TEST);
+  if (differences.length > 0) throw new Error(problemsOf({ differences, skipped: [] }).join('\n'));
+}
+
+/** Audits the copies of a healthy rehearsal. Throws unless every copy was audited and is equal. */
+export async function assertEqualCopies(rehearsal: Rehearsal): Promise<void> {
+  const problems = await auditProblems(rehearsal);
+  if (problems.length > 0) throw new Error(`the audit has failed: ${problems.join('\n')}`);
+}
