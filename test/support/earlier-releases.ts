@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 
@@ -12,6 +13,14 @@ export interface Release<T> {
   readonly name: string;
   /** The objects of the topology in that release. Empty if the Git history lacks the release. */
   readonly objects: T[];
+}
+
+/** Returns a topology's manifests from dist/ in the working tree. */
+export function manifestsOf<T>(topology: string): T[] {
+  const folder = join(ROOT, 'dist', topology);
+  return readdirSync(folder)
+    .flatMap((file) => parseAllDocuments(readFileSync(join(folder, file), 'utf8')))
+    .map((document) => document.toJS() as T);
 }
 
 /**

@@ -297,6 +297,23 @@ const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     },
   },
   {
+    area: 'volumes',
+    field: 'redis.conf dual-channel-replication-enabled',
+    read: (topology) => topology.directive('dual-channel-replication-enabled'),
+    describe(_, from, { before, operand }) {
+      if (from !== 'yes' || before.directive('appendonly') !== 'yes' || before.isStopped) return;
+      const rewrite = (_: unknown, pod: number) => `cdk8s-redis-sentinel cli ${operand} --pod ${pod} BGREWRITEAOF`;
+      return {
+        kind: 'danger',
+        message:
+          "The running servers' files can lack the writes that arrived during a full sync. Those writes are lost if such a server restarts and becomes the master",
+        advice:
+          'Before you apply, rewrite the files of every server, and wait until `INFO persistence` shows `aof_rewrite_in_progress:0` on each',
+        commands: Array.from({ length: before.servers }, rewrite),
+      };
+    },
+  },
+  {
     area: 'topology',
     field: 'redis.conf loadmodule',
     read: (topology) => modulesOf(topology).join(' '),

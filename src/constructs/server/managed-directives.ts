@@ -65,7 +65,7 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'repl-diskless-load': 'With diskless loading, an interrupted full sync can leave a replica without data.',
   'repl-rdb-channel': 'It must stay enabled, or a full sync under load may never finish.',
   'dual-channel-replication-enabled':
-    'It is enabled automatically on Valkey versions where it is safe. Without it, a full sync under load may never finish.',
+    "It must stay disabled, because the writes during a full sync would be missing from the replica's files.",
   'repl-timeout': 'The agent relies on a replication timeout of 20 seconds.',
   'repl-ping-replica-period': 'The master must ping its replicas often enough for them to count as connected.',
   'min-replicas-to-write': "Set 'writeSafety.minReplicasToWrite' instead.",
@@ -110,6 +110,7 @@ const FIXED_VALUES: Readonly<Record<string, string>> = {
   'repl-diskless-sync': 'yes',
   'repl-diskless-sync-delay': '0',
   'repl-diskless-load': 'disabled',
+  'dual-channel-replication-enabled': 'no',
   'repl-timeout': '20',
   'repl-compression': 'no',
   'tls-auth-clients-user': 'off',

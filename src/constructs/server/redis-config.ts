@@ -224,7 +224,8 @@ export class RedisConfig {
   }
 
   /**
-   * Returns the directives that make a full sync use two connections: one for the dump, and one for new writes.
+   * Returns the directives that make a full sync on Redis use two connections: one for the dump, and one for new writes.
+   * Valkey's equivalent stays off, because its replicas then omit those writes from their files (valkey#5423).
    *
    * A full sync restarts if the new writes overflow their buffer, so under a steady load it may never finish. With two
    * connections, the replica buffers writes as well as the master, so more writes fit. docs/sizing.md has the figures.
@@ -236,7 +237,6 @@ export class RedisConfig {
     return [
       ['repl-rdb-channel', 'yes'],
       ['replica-full-sync-buffer-limit', this.budget.replicas + this.budget.fork],
-      ['dual-channel-replication-enabled', 'yes'],
     ];
   }
 }

@@ -17,10 +17,6 @@ const SINCE: Readonly<Record<string, Since>> = {
   'maxmemory-policy volatile-lrm': { engine: 'redis', version: '8.6.0' },
   'repl-rdb-channel': { engine: 'redis', version: '8.0.0' },
   'replica-full-sync-buffer-limit': { engine: 'redis', version: '8.0.0' },
-  // Valkey has had this directive since 8.0. Before 9.1.0, a replica's second connection announces the pod's address
-  // instead of the Service's, so Sentinel sees an extra replica and may promote it (valkey#2338, seen with 8.1.1). In
-  // 9.1.0, a full sync never completes if a hash has expiring fields (valkey#4103).
-  'dual-channel-replication-enabled': { engine: 'valkey', version: '9.1.1' },
 };
 
 /**

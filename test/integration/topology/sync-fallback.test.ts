@@ -6,8 +6,12 @@ import { addKeys } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 // Regression test: after an unexpected reply to PSYNC, a replica synced with SYNC. It then counted its offset from zero.
-it.for(['ASYNC', 'DURABLE'] as const)("a replica has its master's offset after a failed PSYNC: %s", async (profile) => {
-  const { rehearsal, master } = await healthyRehearsal({ engine: Engine.redis(), profile: Profile[profile] });
+it.for([
+  ['ASYNC', 'redis'],
+  ['DURABLE', 'redis'],
+  ['DURABLE', 'valkey'],
+] as const)("a replica has its master's offset after a failed PSYNC: %s on %s", async ([profile, engine]) => {
+  const { rehearsal, master } = await healthyRehearsal({ engine: Engine[engine](), profile: Profile[profile] });
   const { view, servers } = rehearsal;
   const replica = servers.find((pod) => pod !== master) ?? '';
   // The offset must be too high for a replica to reach it with the agent's own writes.

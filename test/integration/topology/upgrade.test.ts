@@ -1,21 +1,14 @@
 // @module-tag long
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { parseAllDocuments } from 'yaml';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
-import { earlierReleases } from '../../support/earlier-releases.js';
+import { earlierReleases, manifestsOf } from '../../support/earlier-releases.js';
 import { closeAfterTest } from '../../support/test-cleanup.js';
 import { acknowledged, masterTerms } from './support/master-terms.js';
 import { roll } from './support/passwords.js';
 
-const FOLDER = join(import.meta.dirname, '../../../dist/production');
-
-const present = readdirSync(FOLDER)
-  .flatMap((file) => parseAllDocuments(readFileSync(join(FOLDER, file), 'utf8')))
-  .map((document) => document.toJS() as KubeObject);
+const present = manifestsOf<KubeObject>('production');
 
 it.for(earlierReleases<KubeObject>('production'))(
   'an upgrade from $name and its rollback lose no write',

@@ -18,12 +18,9 @@ const LOCAL_USER = 'agent:local';
 const LOCAL_PERMISSIONS = '-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client';
 /**
  * A replica falls back to SYNC after an unexpected reply to PSYNC, and then has a wrong offset until its next full sync.
- * If SYNC is denied, it retries PSYNC instead. Valkey needs SYNC for dual-channel replication.
+ * If SYNC is denied, it retries PSYNC instead.
  */
-const REPLICA_PERMISSIONS = {
-  redis: ['+ping', '+psync', '+replconf'],
-  valkey: ['+ping', '+psync', '+sync', '+replconf'],
-};
+const REPLICA_PERMISSIONS = ['+ping', '+psync', '+replconf'];
 /** A user that no master has. Detaching the replica instead would not last, because the Sentinels undo that. */
 const HELD_USER = 'replica:backing-off';
 const PASSWORD_FILE = 'local-password';
@@ -148,7 +145,7 @@ export class RoleChanger {
   private admitReplicas(user: string): Command {
     const { used, accepted } = this.context.passwords;
     const logins = [used, accepted].flatMap((one) => (one ? `#${hashOf(derivedPassword(one, 'replication'))}` : []));
-    return ['ACL', 'SETUSER', user, 'on', 'resetpass', ...logins, ...REPLICA_PERMISSIONS[this.context.settings.engine]];
+    return ['ACL', 'SETUSER', user, 'on', 'resetpass', ...logins, ...REPLICA_PERMISSIONS];
   }
 
   /** @param skipsRejected see `Role`. The setting is sent first, so that it applies before the server gets a new master. */

@@ -16,6 +16,19 @@ test.each([
   expect(headline?.includes('cannot be rolled back')).toBe(isIrreversible);
 });
 
+test.each([
+  ['', 3],
+  ['profile: async\nservers: 5', 5],
+  ['profile: cache', undefined],
+])('files that a second replication channel has left incomplete are rewritten first: %j', (topology, servers) => {
+  const after = objectsOf(`engine: valkey\n${topology}`);
+  const earlier = JSON.stringify(after).replace('repl-timeout 20', '$&\\ndual-channel-replication-enabled yes');
+  const { findings } = compare({ topology: 'cache', operand: 'cache', before: JSON.parse(earlier), after });
+  const finding = findings.find(({ field }) => field.includes('dual-channel'));
+  expect(finding?.commands?.length).toBe(servers);
+  if (finding) expect(finding.commands?.[1]).toBe('cdk8s-redis-sentinel cli cache --pod 1 BGREWRITEAOF');
+});
+
 const VULNERABLE = objectsOf('engine: { redis: 8.2.1 }');
 
 test.each([

@@ -55,9 +55,8 @@ describe('redis.conf', () => {
     ['redis', '8.0.0', ['repl-rdb-channel yes', 'replica-full-sync-buffer-limit']],
     ['redis', '8.10.0', ['repl-rdb-channel yes', 'replica-full-sync-buffer-limit']],
     ['valkey', '8.1.1', []],
-    ['valkey', '9.1.0', []],
-    ['valkey', '9.1.1', ['dual-channel-replication-enabled yes']],
-    ['valkey', '10.0.0', ['dual-channel-replication-enabled yes']],
+    ['valkey', '9.1.5', []],
+    ['valkey', '10.0.0', []],
   ])('uses a separate connection for full syncs only if that is safe in %s %s: %j', (kind, version, expected) => {
     const lines = new RedisConfig({ ...DEFAULTS, engine: Engine.of({ kind, version }) }).render().split('\n');
     const found = lines.filter((line) => /^(repl-rdb-channel|replica-full-sync|dual-channel)/.test(line));

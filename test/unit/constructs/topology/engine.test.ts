@@ -17,9 +17,8 @@ describe('engine version handling', () => {
     ['redis', '7.0.15', 'port 1\n'],
     ['redis', '8.0.2', 'port 1\nrepl-rdb-channel yes\n'],
     ['valkey', '8.1.1', 'port 1\n'],
-    ['valkey', '9.1.2', 'port 1\ndual-channel-replication-enabled yes\n'],
   ] as const)('%s %s does not get directives that it does not support', (engine, version, left) => {
-    const all = 'port 1\nrepl-rdb-channel yes\ndual-channel-replication-enabled yes\n';
+    const all = 'port 1\nrepl-rdb-channel yes\n';
     expect(withoutUnknown(all, engine, version)).toBe(left);
   });
 
