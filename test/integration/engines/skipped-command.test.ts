@@ -1,13 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { KUBELET_BACKOFF_MS } from '../../../src/cli/rehearse/container.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { Finding } from '../../../src/cli/status/evaluation.js';
 import { Engine, Persistence, Profile, type RedisSentinelProps } from '../../../src/index.js';
+import { leavesCopiesDifferent } from '../../support/audit/rehearsal.js';
 import { orSkipped } from '../../support/or-skipped.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
 import { restarts, timesLogged } from '../topology/support/agent.js';
-import { acknowledged, switchOver } from '../topology/support/master-terms.js';
+import { inAgent } from '../topology/support/in-agent.js';
+import { acknowledged, epochOf } from '../topology/support/master-terms.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { evaluated, untilEvaluated } from '../topology/support/status.js';
 import { writeTo } from '../topology/support/values.js';
@@ -21,7 +23,9 @@ const PERSISTENCE: [string, RedisSentinelProps][] = [
 ];
 
 /** The first command creates a key without replicating that, so the second fails on every replica. */
-async function sendRejected({ view }: Rehearsal, master: string, key = 'new'): Promise<void> {
+async function sendRejected(rehearsal: Rehearsal, master: string, key = 'new'): Promise<void> {
+  const { view } = rehearsal;
+  leavesCopiesDifferent(rehearsal);
   await view.redis(master, 'BITFIELD', key, 'OVERFLOW', 'FAIL', 'INCRBY', 'u2', '0', '9');
   await view.redis(master, 'RENAME', key, 'old');
 }
@@ -60,12 +64,12 @@ it.for<[string, RedisSentinelProps]>([
     await untilReported(rehearsal, 'RENAME');
     expect(writer.lastError).toBe('none');
 
-    await rehearsal.view.sentinel(master, 'SENTINEL', 'FAILOVER', rehearsal.endpoints.masterName);
+    rehearsal.killServer(master);
     const second = await rehearsal.masterOtherThan(master);
     await rehearsal.healthy();
     await sendRejected(rehearsal, second);
     await acknowledged(rehearsal, writer, 20);
-    expect(restartsOf(rehearsal)).toEqual([0, 0, 0]);
+    expect(restartsOf(rehearsal).sort()).toEqual([0, 0, 1]);
   },
 );
 
@@ -173,25 +177,72 @@ it.for(PERSISTENCE)(
   },
 );
 
-it.for(PERSISTENCE)(
-  'a former master is reported and repaired if its successor has skipped a command: %s',
-  { tags: 'long' },
-  async ([, props]) => {
-    const { rehearsal, master } = await healthyRehearsal(props);
-    const [successor = '', other = ''] = rehearsal.servers.filter((pod) => pod !== master);
-    const reportedPods = async () => {
-      const { findings } = await evaluated(rehearsal);
-      const messages = findings.flatMap(({ condition, message }) => (condition === 'CommandRejected' ? message : []));
-      return rehearsal.servers.filter((pod) => messages.some((message) => message.includes(pod)));
-    };
-    await sendRejected(rehearsal, master);
-    await untilReported(rehearsal, 'RENAME');
-    await switchOver(rehearsal, master, successor);
-    await expect.poll(reportedPods, SOON).toEqual([master, other]);
+it('a former master is reported and repaired if its successor has skipped a command', { tags: 'long' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal();
+  const reportedPods = async () => {
+    const { findings } = await evaluated(rehearsal);
+    const messages = findings.flatMap(({ condition, message }) => (condition === 'CommandRejected' ? message : []));
+    return rehearsal.servers.filter((pod) => messages.some((message) => message.includes(pod)));
+  };
+  await sendRejected(rehearsal, master);
+  await untilReported(rehearsal, 'RENAME');
+  // Only a master that cannot stay moves to such a replica.
+  rehearsal.container(master, 'gateway').hold();
+  await rehearsal.container(master, 'gateway').terminate(0);
+  const successor = await rehearsal.masterOtherThan(master);
+  rehearsal.container(master, 'gateway').release();
+  const other = rehearsal.servers.find((pod) => pod !== master && pod !== successor);
+  await expect.poll(reportedPods, SOON).toEqual([master, other]);
 
-    await rehearsal.replacePod(master);
-    await rehearsal.healthy();
-    expect(await rehearsal.view.redis(master, 'EXISTS', 'old')).toBe(0);
-    await expect.poll(reportedPods, SOON).toEqual([other]);
-  },
-);
+  await rehearsal.replacePod(master);
+  await rehearsal.healthy();
+  expect(await rehearsal.view.redis(master, 'EXISTS', 'old')).toBe(0);
+  await expect.poll(reportedPods, SOON).toEqual([other]);
+});
+
+describe('if every replica has skipped a command', () => {
+  const hasKey = async (rehearsal: Rehearsal) => rehearsal.view.redis(await rehearsal.healthy(), 'EXISTS', 'old');
+
+  it('a requested switchover is refused, even before their agents have noticed', async () => {
+    const { rehearsal, master } = await healthyRehearsal();
+    const replicas = rehearsal.servers.filter((pod) => pod !== master);
+    const epoch = String(await epochOf(rehearsal, master));
+    await sendRejected(rehearsal, master);
+    for (const to of [[], [String(rehearsal.servers.indexOf(replicas[1] as string))]]) {
+      expect(await inAgent(rehearsal, master, 'switchover', epoch, ...to)).toMatchObject({
+        outcome: 'refused',
+        reason: expect.stringContaining('has skipped a replicated command'),
+      });
+    }
+    expect(await hasKey(rehearsal)).toBe(1);
+  });
+
+  it('SENTINEL FAILOVER leaves the master in place', { tags: 'long' }, async () => {
+    const { rehearsal, master } = await healthyRehearsal();
+    await sendRejected(rehearsal, master);
+    await rehearsal.view.sentinel(master, 'SENTINEL', 'FAILOVER', rehearsal.endpoints.masterName);
+    await expect.poll(() => timesLogged(rehearsal, master, 'switchover-refused'), SOON).toBeGreaterThan(0);
+    expect([await rehearsal.healthy(), await hasKey(rehearsal)]).toEqual([master, 1]);
+  });
+
+  it.for([Profile.DURABLE, Profile.ASYNC].map((profile) => [profile.values.name, profile] as const))(
+    "the master's pod stops only after a repair, and loses nothing: %s",
+    async ([, profile]) => {
+      const { rehearsal, master } = await healthyRehearsal({ profile });
+      const writer = rehearsal.writer({ writers: 1, perSecond: 20 });
+      await sendRejected(rehearsal, master);
+      await rehearsal.replacePod(master);
+      expect(await hasKey(rehearsal)).toBe(1);
+      expect((await writer.report()).lost).toBe(0);
+    },
+  );
+
+  it("an application that keeps sending it delays the master's stop by only one repair", { tags: 'long' }, async () => {
+    const { rehearsal, master } = await healthyRehearsal();
+    const sending = setInterval(() => void sendRejected(rehearsal, master).catch(() => {}), 50);
+    await untilReported(rehearsal, 'RENAME');
+    await rehearsal.deletePod(master).finally(() => clearInterval(sending));
+    const events = ['repair-ordered', 'switchover-completed'];
+    expect(events.map((name) => timesLogged(rehearsal, master, name))).toEqual([1, 1]);
+  });
+});

@@ -54,14 +54,13 @@ export function serverQueries(
   /** The pod's settings, if the server is the local one. */
   local?: AgentSettings,
 ): { readonly info: RespQuery } {
-  const peerSections = () => (seen.info?.role === 'master' ? ['stats'] : []);
   // The engine changes only with a restart, after which the server is a replica without a link.
   const mayHaveRestarted = () => seen.contact !== 'answered' || (seen.info?.role !== 'master' && !seen.info?.linkUp);
   const localSections = () => ['keyspace', 'stats', ...(mayHaveRestarted() ? ['server', 'modules'] : [])];
   const renames = local && renamedCommands(local);
   return {
     info: {
-      commands: () => [['INFO', 'replication', 'persistence', ...(local ? localSections() : peerSections())]],
+      commands: () => [['INFO', 'replication', 'persistence', ...(local ? localSections() : ['stats'])]],
       take: (reply, askedAt) => {
         const parsed = typeof reply === 'string' ? serverInfo(reply) : undefined;
         if (!parsed) return false;
@@ -69,7 +68,7 @@ export function serverQueries(
         const fullSyncs = !local && /\nsync_full:(\d+)/.exec(String(reply))?.[1];
         const received = local && /\nslave_read_repl_offset:(\d+)/.exec(String(reply))?.[1];
         const secondOffset = local && /\nsecond_repl_offset:(\d+)/.exec(String(reply))?.[1];
-        const rejections = local && /\nunexpected_error_replies:(\d+)/.exec(String(reply))?.[1];
+        const rejections = /\nunexpected_error_replies:(\d+)/.exec(String(reply))?.[1];
         const info = {
           ...parsed,
           master: canonical(parsed.master),

@@ -85,6 +85,8 @@ export interface AgentReport extends Report {
   readonly engine?: string;
   /** Set if the server's data may differ from that of other servers, because one of them has skipped a replicated command. */
   readonly skipped?: 'recently' | 'earlier';
+  /** The server's count of rejected commands on which `skipped` is based. */
+  readonly rejections?: number;
   /** The ordinal of the replica that this master's agent has chosen to restart, because that replica has skipped commands. */
   readonly repairs?: number;
   /** Whether an operator has chosen this server as the next master. */

@@ -67,7 +67,10 @@ export interface MemberInput extends Pick<AgentReport, 'replication'> {
   readonly isSyncHeld?: boolean;
   /** See `SavedMemory.skipsRejectedIn`. */
   readonly skipsRejectedIn?: number;
-  readonly health?: Pick<AgentReport, 'disk' | 'suspectedEpoch' | 'hasLeftSlowDisk' | 'engine' | 'skipped' | 'repairs'>;
+  readonly health?: Pick<
+    AgentReport,
+    'disk' | 'suspectedEpoch' | 'hasLeftSlowDisk' | 'engine' | 'skipped' | 'rejections' | 'repairs'
+  >;
 }
 
 /** Returns this agent's view of the protocol, or undefined if its volume has no valid record. */

@@ -2,6 +2,7 @@ import { HOLD_RESERVE_MS, SWITCHOVER_EXPIRY_MS, type SwitchoverResult } from '..
 import { whyNoSnapshot } from '../../engine/decide/start.js';
 import { hasSickDisk, hasSlowDisk } from '../../health/decide/disk-health.js';
 import type { LagMemory } from '../../replication/decide/lag.js';
+import { hasIntactReplica, mayDiffer } from '../../replication/decide/rejected-commands.js';
 import { type AgentEvent, event } from '../../state/events.js';
 import type { AgentReport, ObservedState, ReceivedSwitchover, ServerInfo } from '../../state/observed-state.js';
 import { idle, type PollNeeds, type Step } from '../../state/orders.js';
@@ -46,6 +47,9 @@ type SwitchoverCause =
   | 'slow-disk'
   | 'scale-down';
 
+/** The causes for which the master cannot stay, so that even a replica whose data may differ is better than none. */
+const UNAVOIDABLE_CAUSES: readonly SwitchoverCause[] = ['pod-stopping', 'master-unreachable', 'gateway-down'];
+
 interface Switchover {
   readonly cause: SwitchoverCause;
   readonly request?: ReceivedSwitchover;
@@ -89,6 +93,8 @@ export interface SwitchoverInput {
   readonly cannotSync?: boolean;
   /** Set if the master should move to one of these replicas, because their disks are much faster. */
   readonly fasterReplicas?: readonly number[];
+  /** Whether every replica may differ from this master, but one is about to be repaired. */
+  readonly awaitsRepair?: boolean;
   /** The time at which the server confirmed the pause of writes. */
   readonly pausedAt?: number;
 }
@@ -219,7 +225,7 @@ function advance(
   observed: ObservedState,
   before: SwitchoverMemory,
   current: Switchover,
-  { own, hasVotes, pausedAt, lag }: SwitchoverInput,
+  { own, hasVotes, pausedAt, lag, awaitsRepair }: SwitchoverInput,
 ): SwitchoverStep {
   const { now, realNow } = observed;
   const memory = { ...before, current, downSince: undefined };
@@ -228,6 +234,11 @@ function advance(
   const peers = recentReports(observed);
   if (peers.length > 0 && peers.every(({ isStopping }) => isStopping))
     return fail(observed, memory, 'all replicas are stopping');
+  const canWait = now - (observed.stopRequestedAt ?? -Infinity) < observed.plan.grace - HOLD_RESERVE_MS;
+  if (awaitsRepair && canWait && current.phase !== 'election') {
+    const next = { ...memory, current: { ...current, phase: 'preflight' as const, since: now, pausedAt: undefined } };
+    return { ...idle(next, 'waiting for the repair of a replica', { own: 200, servers: 200 }), again: 200 };
+  }
   if (current.phase === 'preflight') return preflight(observed, memory, lag);
   if (current.phase === 'catch-up') return catchUp(observed, memory, pausedAt);
   if (current.phase === 'votes' && hasVotes) {
@@ -265,7 +276,7 @@ function preflight(observed: ObservedState, memory: InProgress, lag: LagMemory):
     cause === 'pod-stopping' ||
     lag.replicas.some((one) => one.ordinal === ordinal && master.infoAt - one.caughtUpAt <= MAX_LAG_MS);
   const problems = replicasOf(observed, current).map((one) =>
-    problemOf(observed, one, info, since, () => isClose(one)),
+    problemOf(observed, cause, one, info, since, () => isClose(one)),
   );
   if (!problems.includes(undefined)) return wait(problems.join(', and ') || 'there is no replica');
   const next = poll({ ...memory, current: { ...current, phase: 'votes', since: now } }, 'starting the election', {});
@@ -291,6 +302,7 @@ function replicasOf(observed: ObservedState, { request, candidates }: Switchover
 /** Returns the reason why a replica cannot be promoted now, or undefined if it can. */
 function problemOf(
   observed: ObservedState,
+  cause: SwitchoverCause,
   ordinal: number,
   master: ServerInfo,
   since: number,
@@ -305,6 +317,8 @@ function problemOf(
     return `${server} is not replicating from the master`;
   const agent = recentReport(observed, ordinal);
   if (!agent) return `the agent of ${server} does not reply`;
+  if (mayDiffer(observed, agent) && (!UNAVOIDABLE_CAUSES.includes(cause) || hasIntactReplica(observed)))
+    return `${server} has skipped a replicated command, and may lack data until it is repaired or its pod is deleted`;
   const hasBetterPeer = recentReports(observed).some((one) => one.hasCaughtUp && one.canServe && !hasSickDisk(one));
   if (agent.disk?.hasFailed || (hasSickDisk(agent) && hasBetterPeer))
     return `the disk of ${server} has failed or stalls`;
@@ -320,7 +334,7 @@ function catchUp(observed: ObservedState, memory: InProgress, pausedAt: number |
   const waited = now - Math.max(pausedAt ?? 0, current.since);
   if (info && pausedAt !== undefined) {
     const replicas = replicasOf(observed, current);
-    const chosen = replicas.find((one) => problemOf(observed, one, info, pausedAt) === undefined);
+    const chosen = replicas.find((one) => problemOf(observed, current.cause, one, info, pausedAt) === undefined);
     const preferred = replicas.find(
       (one) => recentReport(observed, one)?.canServe && recentReport(observed, one)?.hasCaughtUp,
     );

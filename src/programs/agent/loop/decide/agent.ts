@@ -23,7 +23,12 @@ import { decideReceiving, isPhaseUndecided, withPromotedSentinel } from '../../r
 import { holdStart } from '../../receiving/decide/writer.js';
 import { measureLag } from '../../replication/decide/lag.js';
 import { decideMaintenance } from '../../replication/decide/maintenance.js';
-import { decideRejections, isRepairOrdered, rejectionHints } from '../../replication/decide/rejected-commands.js';
+import {
+  awaitsIntactReplica,
+  decideRejections,
+  isRepairOrdered,
+  rejectionHints,
+} from '../../replication/decide/rejected-commands.js';
 import { replicationHints } from '../../replication/decide/replication-hints.js';
 import { decideSyncBackoff } from '../../replication/decide/sync-backoff.js';
 import { announceSentinelPromotion, decideAnnouncement } from '../../sentinel/decide/announcement.js';
@@ -112,6 +117,7 @@ function runProtocol(observed: ObservedState, memory: NextMemory, round: Round):
     hasVotes,
     cannotSync: memory.syncBackoff.delayMs !== undefined,
     fasterReplicas: memory.slowMaster.successors,
+    awaitsRepair: observed.stopRequestedAt !== undefined && awaitsIntactReplica(observed, memory.rejections),
     lag: memory.lag,
     pausedAt,
   };

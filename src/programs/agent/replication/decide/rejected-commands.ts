@@ -5,6 +5,8 @@
 // exit would keep all replicas in a crash loop. Such a replica is reported instead, and is repaired later.
 //
 // Invariant: servers whose data may differ stay reported until a full sync. Neither a restart nor a promotion ends that.
+//
+// Invariant: a planned switchover chooses no replica that is known to differ, while the master can still be kept.
 
 import { hasSickDisk } from '../../health/decide/disk-health.js';
 import type { Role } from '../../protocol/state.js';
@@ -51,6 +53,7 @@ export interface RejectionMemory {
  * | Condition | Action |
  * |---|---|
  * | A replica is missing, stopping, lagging or not in sync, or `writeSafety` needs all replicas | No repair |
+ * | The master's pod is stopping, and every replica has skipped commands | Repair one replica at once, but only once |
  * | The last repair was less than 5 min ago. This delay doubles with each repair, up to a day | No repair |
  * | A replica has skipped commands, but none for a minute | Repair that replica |
  */
@@ -74,14 +77,19 @@ function chooseRepair(
   lag: LagMemory,
 ): Step<RejectionMemory> {
   const { repair } = memory;
-  const due = own?.isLeading && canSpareReplica(observed, own, lag) ? repairable(observed) : [];
+  const { stopRequestedAt } = observed;
+  const isUrgent = stopRequestedAt !== undefined && recentReports(observed).every(({ skipped }) => skipped);
+  const due =
+    own?.isLeading && (own.canServe || isUrgent) && canSpareReplica(observed, own, lag)
+      ? repairable(observed, isUrgent)
+      : [];
   if (repair?.ordinal !== undefined) {
     const next = due.includes(repair.ordinal) ? repair : { ...repair, ordinal: undefined };
     return idle({ ...memory, repair: next }, `repairing server ${repair.ordinal}`);
   }
   const [ordinal] = due;
-  if (ordinal === undefined || (repair && observed.now - repair.at < repair.delayMs))
-    return idle(memory, 'no repair is due');
+  const isTooSoon = repair && (isUrgent ? repair.at >= stopRequestedAt : observed.now - repair.at < repair.delayMs);
+  if (ordinal === undefined || isTooSoon) return idle(memory, 'no repair is due');
   const delayMs = repair ? Math.min(2 * repair.delayMs, REPAIR_DELAY_MS.max) : REPAIR_DELAY_MS.first;
   return {
     ...idle({ ...memory, repair: { ordinal, at: observed.now, delayMs } }, `repairing server ${ordinal}`),
@@ -122,22 +130,43 @@ function canSpareReplica(observed: ObservedState, own: AgentReport, lag: LagMemo
     (peer) => peer.hasCaughtUp && peer.canServe && peer.server === 'running' && !hasSickDisk(peer),
   );
   const keepUp = lag.replicas.every(({ isOnline, isLagging }) => isOnline && !isLagging);
-  return own.term.isWritable && own.canServe && keepUp && ready.length >= Math.max(servers.length - 1, minReplicas + 1);
+  return own.term.isWritable && keepUp && ready.length >= Math.max(servers.length - 1, minReplicas + 1);
 }
 
-function repairable(observed: ObservedState): number[] {
-  return recentReports(observed).flatMap(({ ordinal, skipped }) => (skipped === 'earlier' ? [ordinal] : []));
+function repairable(observed: ObservedState, isUrgent: boolean): number[] {
+  return recentReports(observed).flatMap(({ ordinal, skipped }) =>
+    isUrgent || skipped === 'earlier' ? [ordinal] : [],
+  );
+}
+
+/** Whether a replica's data may differ from its master's. Its server's INFO can be newer than its agent's report. */
+export function mayDiffer(observed: ObservedState, { ordinal, skipped, rejections }: AgentReport): boolean {
+  const counted = observed.servers.get(addressOf(observed, ordinal) ?? '')?.info?.rejections ?? 0;
+  return skipped !== undefined || counted > (rejections ?? Infinity);
+}
+
+/** Whether a replica is in sync, can serve, and has skipped no command. */
+export function hasIntactReplica(observed: ObservedState): boolean {
+  return recentReports(observed).some((peer) => peer.hasCaughtUp && peer.canServe && !mayDiffer(observed, peer));
+}
+
+/** Whether a stopping master has no intact replica yet, but will have one after a repair or a full sync. */
+export function awaitsIntactReplica(observed: ObservedState, { repair }: RejectionMemory): boolean {
+  const peers = recentReports(observed).filter(({ isStopping }) => !isStopping);
+  if (hasIntactReplica(observed) || !peers.some((peer) => mayDiffer(observed, peer))) return false;
+  return repair?.ordinal !== undefined || peers.some(({ skipped, hasCaughtUp }) => !skipped || !hasCaughtUp);
 }
 
 /** Returns the fields of this agent's report that concern rejected commands. */
 export function rejectionHints(
   observed: ObservedState,
-  { rejectedAt, repair }: RejectionMemory,
-): Pick<AgentReport, 'engine' | 'skipped' | 'repairs'> {
+  { count, rejectedAt, repair }: RejectionMemory,
+): Pick<AgentReport, 'engine' | 'skipped' | 'rejections' | 'repairs'> {
   const isRecent = rejectedAt !== undefined && observed.now - rejectedAt < QUIET_MS;
   return {
     engine: runningInfo(observed)?.engine,
     skipped: rejectedAt === undefined ? undefined : isRecent ? 'recently' : 'earlier',
+    rejections: count,
     repairs: repair?.ordinal,
   };
 }
@@ -145,5 +174,5 @@ export function rejectionHints(
 /** Whether the master's agent has chosen the local replica for a repair, and that replica still needs one. */
 export function isRepairOrdered(observed: ObservedState, own: AgentReport | undefined): boolean {
   const master = recentReport(observed, own?.term.master);
-  return own?.skipped === 'earlier' && own.hasCaughtUp && master?.isLeading === true && master.repairs === own.ordinal;
+  return own?.skipped !== undefined && own.hasCaughtUp && master?.isLeading === true && master.repairs === own.ordinal;
 }
