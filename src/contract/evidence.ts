@@ -57,6 +57,8 @@ export interface Denial {
   readonly process: 'server' | 'Sentinel';
   /** `auth` for a failed login. Otherwise `command`, `key` or `channel`. */
   readonly reason: string;
+  /** The name of the command, key or channel. Undefined for a failed login. */
+  readonly object?: string;
   /** Undefined if there is no such user. The name may then be a password that was sent in its place. */
   readonly user?: string;
   readonly host: string;

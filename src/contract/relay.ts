@@ -77,3 +77,13 @@ export interface RevokedLogin {
   /** The SHA-256 hash of the password, in hexadecimal. */
   readonly hash: string;
 }
+
+/** The gateway's path that returns a list of `DeniedClient`, the most recent one last. */
+export const DENIALS_PATH = '/denials';
+
+export interface DeniedClient {
+  readonly host: string;
+  /** The user that was denied a command, key or channel. Undefined for a failed login. */
+  readonly user?: string;
+  readonly ageSeconds: number;
+}

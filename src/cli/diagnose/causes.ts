@@ -1,4 +1,6 @@
+import { UNCONFINED_COMMANDS } from '../../constructs/topology/acl.js';
 import { EVENT_WINDOW_SECONDS } from '../../contract/conditions.js';
+import { FIELD_TTL_COMMANDS } from '../../contract/engine/directives.js';
 import type { KeyScan, KeySize, ServerEvidence, SlowCommand } from '../../contract/evidence.js';
 import { bytesText, memoryText, percentText, ratesOf } from '../../contract/workload.js';
 import { numberIn, pairsIn } from '../../redis/info.js';
@@ -350,14 +352,11 @@ function denials(pods: readonly MeasuredPod[]): Cause[] {
   );
   return current
     .sort((a, b) => b.count - a.count)
-    .flatMap(({ pod, process, reason, user, host, count, ageSeconds }) => {
+    .flatMap(({ pod, process, reason, object, user, host, count, ageSeconds }) => {
       const evidence = [`Denials by the ${process} of ${pod}: ${count}, the last one ${Math.round(ageSeconds)} s ago.`];
       const [problem, fix] =
         reason !== 'auth'
-          ? [
-              `is denied a ${reason} as '${user}'`,
-              "Grant it in the user's entry in `auth.users`, or correct the application.",
-            ]
+          ? [`is denied the ${reason} ${JSON.stringify(object ?? '')} as '${user}'`, denialFix(reason, object ?? '')]
           : [
               user === undefined
                 ? 'logs in as a user that does not exist'
@@ -367,6 +366,17 @@ function denials(pods: readonly MeasuredPod[]): Cause[] {
       // A single denial is more likely a typing error than an incident.
       return found('Denied', count > 1 ? 'error' : 'warning', `A client at ${host} ${problem}.`, fix, evidence);
     });
+}
+
+function denialFix(reason: string, object: string): string {
+  if (reason === 'key') return "Give the application's keys the user's prefix. See docs/add-a-team.md#key-prefixes";
+  if (reason === 'channel')
+    return "Give the channel the user's prefix, and add a pattern that the client subscribes to, exactly as it is, to `channels`. See docs/add-a-team.md#key-prefixes";
+  if (Object.hasOwn(FIELD_TTL_COMMANDS, object))
+    return 'Put the TTL on the key, or use Valkey. See docs/runbooks.md#a-client-gets-noperm';
+  if (UNCONFINED_COMMANDS.includes(object.replace(/^pubsub\|.*/, 'pubsub')))
+    return "This command would reach the other users' keys or channels. Avoid it, or give the application its own topology.";
+  return "Grant it in the user's `commands`, or correct the application.";
 }
 
 function hostLines([first]: readonly MeasuredPod[]): string[] {

@@ -7,11 +7,15 @@ import type { MeasuredPod } from './measure.js';
 /** Matches the quoted name in an error of a migration or a restore. */
 const QUOTED_KEY = /(?<=\bkey )"(?:[^"\\]|\\.)*"?/g;
 
-/** Replaces each key name and pattern with a label such as `key-1`. A key has the same label on all pods. */
+/** Replaces each key name, pattern and channel with a label such as `key-1`. A key has the same label on all pods. */
 export function withKeyLabels(pods: readonly MeasuredPod[]): MeasuredPod[] {
-  const [labelKey, labelPattern] = [labeler('key'), labeler('pattern')];
+  const [labelKey, labelPattern, labelChannel] = [labeler('key'), labeler('pattern'), labeler('channel')];
   return pods.map(({ scan, server, ...pod }) => ({
     ...pod,
+    denials: pod.denials.map(({ object: name, ...denial }) => {
+      const label = denial.reason === 'channel' ? labelChannel : labelKey;
+      return { ...denial, object: name === undefined || denial.reason === 'command' ? name : label({ name }).name };
+    }),
     scan: scan && { ...scan, largest: scan.largest.map(labelKey), patterns: scan.patterns.map(labelPattern) },
     server: server && {
       ...server,
@@ -21,7 +25,7 @@ export function withKeyLabels(pods: readonly MeasuredPod[]): MeasuredPod[] {
 }
 
 /** The labels are numbers instead of hashes, because a guessable name can be found from its hash. */
-function labeler(prefix: string): <Named extends KeySize>(named: Named) => Named {
+function labeler(prefix: string): <Named extends Pick<KeySize, 'name'>>(named: Named) => Named {
   const numbers = new Map<string, number>();
   return (named) => {
     if (!numbers.has(named.name)) numbers.set(named.name, numbers.size + 1);

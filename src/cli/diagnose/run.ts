@@ -111,7 +111,13 @@ async function withPodNames(causes: readonly Cause[], kubectl: Kubectl, options:
   const text = causes.flatMap(({ message, evidence }) => [message, ...evidence]).join('\n');
   const lookUp = async (host: string): Promise<[string, string]> => {
     const format = 'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {end}';
-    const args = ['get', 'pods', `--field-selector=status.podIP=${host},status.phase=Running`, '-o', format];
+    const args = [
+      'get',
+      'pods',
+      `--field-selector=status.podIP=${host},status.phase!=Succeeded,status.phase!=Failed`,
+      '-o',
+      format,
+    ];
     const everywhere = await kubectl.attempt([...args, '--all-namespaces'], options);
     const { stdout } = everywhere.code === 0 ? everywhere : await kubectl.attempt(args, options);
     // Pods on the host network share one address.

@@ -72,6 +72,14 @@ const DEFAULT_USER_COMMANDS: readonly string[] = [
   '+lastsave',
 ];
 
+/** The commands that ignore a user's patterns. Older engines check only the first STORE key of GEORADIUS. */
+const UNCONFINED = {
+  reads: ['scan', 'randomkey', 'keys', 'client|tracking'],
+  writes: ['flushdb', 'flushall', 'swapdb', 'georadius', 'georadiusbymember'],
+  channels: ['pubsub'],
+};
+export const UNCONFINED_COMMANDS: readonly string[] = Object.values(UNCONFINED).flat();
+
 const ALL_PERMISSIONS: readonly string[] = ['~*', '&*', '+@all'];
 
 /** The pattern of the keys that the verification Job writes. */
@@ -200,11 +208,10 @@ function applicationPermissions(user: Omit<ApplicationUser, 'name'>, props: AclP
   const lookups = props.hasModules ? MODULE_LOOKUPS.map((name) => `+${name}`) : [];
   const chosen = user.commands ?? (hasAllKeys ? [...DEFAULT_USER_COMMANDS, ...lookups] : DEFAULT_COMMANDS);
   const unsafe = props.deniesFieldTtls ? Object.keys(FIELD_TTL_COMMANDS) : [];
-  // These commands ignore the user's patterns. Older engines check only the first STORE key of GEORADIUS.
   const unconfined = [
-    ...(coversAllKeys(keys, 'R') ? [] : ['scan', 'randomkey', 'keys', 'client|tracking']),
-    ...(coversAllKeys(keys, 'W') ? [] : ['flushdb', 'flushall', 'swapdb', 'georadius', 'georadiusbymember']),
-    ...(channels.includes('*') ? [] : ['pubsub']),
+    ...(coversAllKeys(keys, 'R') ? [] : UNCONFINED.reads),
+    ...(coversAllKeys(keys, 'W') ? [] : UNCONFINED.writes),
+    ...(channels.includes('*') ? [] : UNCONFINED.channels),
   ];
   // The rules for subcommands are repeated, so that one subcommand does not bring the others with it.
   const denial = (name: string) => {

@@ -6,6 +6,7 @@ import { json } from 'node:stream/consumers';
 import { GATEWAY_PORT, MEMBER_REDIS_PORT, REDIS_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import {
   CLIENTS_PATH,
+  DENIALS_PATH,
   DRAIN_PATH,
   FSYNC_HEARTBEAT,
   GATEWAY_HEARTBEAT_MS,
@@ -44,6 +45,7 @@ async function main(): Promise<void> {
   const post: HttpHandler = (exchange) => {
     if (relay && exchange.path === DRAIN_PATH) return relay.drain().then(() => ({ status: 200, body: 'drained' }));
     if (relay && exchange.path === CLIENTS_PATH) return jsonReply(relay.hosts());
+    if (relay && exchange.path === DENIALS_PATH) return jsonReply(relay.denials());
     if (relay && exchange.path === REVOKE_PATH) {
       return json(exchange.request)
         .then((logins) => relay.revoke(logins as RevokedLogin[]))

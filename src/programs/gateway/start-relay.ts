@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import type { EngineKind } from '../../contract/engine/engine.js';
 import type { HostConnections } from '../../contract/evidence.js';
-import type { RelayAccess, RelayEvent, RevokedLogin } from '../../contract/relay.js';
+import type { DeniedClient, RelayAccess, RelayEvent, RevokedLogin } from '../../contract/relay.js';
 import { busiestHosts } from '../../redis/client-list.js';
 import { ask } from '../../redis/connection.js';
 import type { Logger } from '../runtime/log.js';
@@ -21,6 +21,7 @@ import type { RelayPort } from './release/host.js';
 import { Relay } from './release/relay.js';
 import { RelayReport } from './report.js';
 import { CommandTable } from './resp/commands.js';
+import { Denials } from './session/denials.js';
 import type { RelayPorts } from './session/published-ports.js';
 import { closeRevoked } from './session/revocation.js';
 import { SESSION_TICK_MS, Session, type SessionServices } from './session/session.js';
@@ -60,6 +61,7 @@ export interface RunningRelay {
   refused(): number;
   /** Returns the addresses with the most connections. */
   hosts(): HostConnections[];
+  denials(): DeniedClient[];
   /** Closes the connections that have logged in with these passwords. */
   revoke(logins: readonly RevokedLogin[]): void;
   /** Whether the relay fsyncs the master's file, so that the server need not. */
@@ -115,8 +117,10 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   const commands = new CommandTable();
   const stopLoading = loadCommands(() => localEndpoint(path, access()), commands);
   let needsLogin: Promise<boolean> | undefined;
+  const denials = new Denials();
   const services: SessionServices = {
     relay,
+    denials,
     budget,
     commands,
     openServer: (onread) => connect({ path, allowHalfOpen: true, onread }),
@@ -157,6 +161,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     drain: () => new Promise((resolve) => relay.drain(resolve)),
     refused: () => report.refused,
     hosts: () => busiestHosts([...sessions].map(({ connection }) => connection)),
+    denials: () => denials.list(),
     revoke: (logins) => closeRevoked(sessions, logins),
     fsyncs: () => file.replacesServerFsync,
     fsyncEvents,

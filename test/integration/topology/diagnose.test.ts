@@ -1,8 +1,12 @@
 // @module-tag long
+import { once } from 'node:events';
 import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
 import { causesOf } from '../../../src/cli/diagnose/causes.js';
+import { withKeyLabels } from '../../../src/cli/diagnose/key-names.js';
+import type { MeasuredPod } from '../../../src/cli/diagnose/measure.js';
 import type { PodEvidence } from '../../../src/contract/evidence.js';
 import { Drill, Engine, Profile, Tls } from '../../../src/index.js';
 import { encode } from '../../../src/redis/encode.js';
@@ -11,7 +15,7 @@ import { inAgent, inAgentWithInput } from './support/in-agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { repeatDuringTest } from './support/repeat.js';
 import { untilEvaluated } from './support/status.js';
-import { loginOf, sendAs, startWithUsers } from './support/users.js';
+import { loginOf, SECRET, sendAs, startWithUsers } from './support/users.js';
 
 it.each(INSTALLED.map(({ kind }) => kind))(
   'on %s, the evidence names a slow script, a wrong password and the largest key, but contains no secret',
@@ -65,6 +69,46 @@ it.each(INSTALLED.map(({ kind }, i) => ({ kind, profile: i === 0 ? Profile.ASYNC
     expect(await denialsAfterProbes()).toMatchObject([{ user: 'shop', reason: 'auth', count: 1 }]);
   },
   120_000,
+);
+
+it.for([Profile.DURABLE, Profile.ASYNC])(
+  'a denial names its user, client and object, which a bundle hides (%#)',
+  async (profile) => {
+    const { rehearsal, master } = await startWithUsers({ profile });
+    const { addressOf, redisPort: port } = rehearsal.endpoints;
+    const denied = [
+      ['127.0.0.7', 'shop', 'GET', 'bull:private'],
+      ['127.0.0.8', 'shop', 'PSUBSCRIBE', 'private.pidbox'],
+      ['127.0.0.9', 'report', 'KEYS', '*'],
+    ] as const;
+    for (const [localAddress, user, ...command] of denied) {
+      const socket = connect({ host: addressOf(master), port, localAddress });
+      for (const request of [['AUTH', user, SECRET[user]], command]) {
+        socket.write(encode(request));
+        await once(socket, 'data');
+      }
+      // A client that crashes leaves no connection behind.
+      socket.destroy();
+      await sleep(300);
+    }
+    const status = await untilEvaluated(rehearsal, () => true);
+    const measured = [
+      { pod: master, dropped: [], ...(await inAgent<PodEvidence>(rehearsal, master, 'diagnose', '0')) },
+    ];
+    const denials = (pods: MeasuredPod[]) => causesOf(status, pods).filter(({ cause }) => cause === 'Denied');
+    expect(
+      denials(measured)
+        .map(({ message }) => message)
+        .sort(),
+    ).toEqual([
+      `A client at 127.0.0.7 is denied the key "bull:private" as 'shop'.`,
+      `A client at 127.0.0.8 is denied the channel "private.pidbox" as 'shop'.`,
+      `A client at 127.0.0.9 is denied the command "keys" as 'report'.`,
+    ]);
+    expect(denials(measured).find(({ message }) => message.includes('"keys"'))?.fix).not.toMatch(/grant/i);
+    const bundled = withKeyLabels(measured);
+    expect(JSON.stringify([bundled, denials(bundled)])).not.toContain('private');
+  },
 );
 
 it.for([

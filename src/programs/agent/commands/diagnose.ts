@@ -8,14 +8,15 @@ import {
   type ServerEvidence,
   type SlowCommand,
 } from '../../../contract/evidence.js';
-import { clientsIn, hostOf, unreadOutputOf } from '../../../redis/client-list.js';
+import type { DeniedClient } from '../../../contract/relay.js';
+import { clientsIn, hostOf, isRelayed, unreadOutputOf } from '../../../redis/client-list.js';
 import { Connection } from '../../../redis/connection.js';
 import { type Info, keyCounts, numberIn, parseInfo, totalKeys } from '../../../redis/info.js';
 import { BACKUP_USER, INTERNAL_USERS, TEST_AUTH } from '../../../redis/internal-users.js';
 import { describe, type Reply } from '../../../redis/outcome.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { AGENT_LIMITS } from '../connections/link.js';
-import { clientHosts } from '../health/client-hosts.js';
+import { clientHosts, deniedClients } from '../health/client-hosts.js';
 import { listedUsers } from '../secrets/accounts.js';
 import { localEndpoint } from './cli-login.js';
 
@@ -34,7 +35,8 @@ export async function collectEvidence(settings: AgentSettings, scanMs: number): 
   setPriority(constants.priority.PRIORITY_LOW);
   const users = ['default', BACKUP_USER, ...listedUsers(settings).map(({ name }) => name)];
   const readServer = async (send: Send): Promise<PodEvidence> => {
-    const [server, denials] = await Promise.all([serverEvidence(send, settings), denialsOf(send, 'server', users)]);
+    const readDenials = async () => denialsOf(send, 'server', users, await deniedClients(settings));
+    const [server, denials] = await Promise.all([serverEvidence(send, settings), readDenials()]);
     if (scanMs === 0 || server.after.role !== 'slave') return { server, denials };
     return scanKeys(send, new Map(Object.entries(server.after)), scanMs).then(
       (scan) => ({ server, denials, scan }),
@@ -119,7 +121,13 @@ async function slowCommands(send: Send, entries: readonly SlowLogEntry[], now: n
   return Promise.all(commands);
 }
 
-async function denialsOf(send: Send, process: Denial['process'], users: readonly string[]): Promise<Denial[]> {
+/** @param relayed the relay's record of its denied clients, whose addresses the server does not have */
+async function denialsOf(
+  send: Send,
+  process: Denial['process'],
+  users: readonly string[],
+  relayed: readonly DeniedClient[] = [],
+): Promise<Denial[]> {
   return ((await send('ACL', 'LOG', '32')) as Reply[][]).flatMap((entry) => {
     const field = (name: string) => String(entry.find((_, i) => i % 2 === 1 && entry[i - 1] === name) ?? '');
     const [client] = clientsIn(field('client-info'));
@@ -127,13 +135,20 @@ async function denialsOf(send: Send, process: Denial['process'], users: readonly
     // The topology's own processes are denied by design, for example a replica of an earlier epoch.
     const isInternal = /^(agent|replica):/.test(user) || INTERNAL_USERS.some((name) => name === user);
     if (!client || isInternal || field('object') === TEST_AUTH || INTERNAL_CLIENT.test(client.field('name'))) return [];
+    const isLogin = field('reason') === 'auth';
+    const ageSeconds = Number(field('age-seconds'));
+    const distance = (one: DeniedClient) => Math.abs(one.ageSeconds - ageSeconds);
+    const [nearest] = relayed
+      .filter((one) => one.user === (isLogin ? undefined : user))
+      .sort((a, b) => distance(a) - distance(b));
     return {
       process,
+      object: isLogin ? undefined : shortName(field('object')),
       reason: field('reason'),
-      user: field('reason') !== 'auth' || users.includes(user) ? user : undefined,
-      host: client.host,
+      user: !isLogin || users.includes(user) ? user : undefined,
+      host: isRelayed(client) && nearest ? nearest.host : client.host,
       count: Number(field('count')),
-      ageSeconds: Number(field('age-seconds')),
+      ageSeconds,
     };
   });
 }

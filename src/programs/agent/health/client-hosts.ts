@@ -1,5 +1,5 @@
 import type { HostConnections } from '../../../contract/evidence.js';
-import { CLIENTS_PATH } from '../../../contract/relay.js';
+import { CLIENTS_PATH, DENIALS_PATH, type DeniedClient } from '../../../contract/relay.js';
 import { busiestHosts, connectionOf, isRelayed, type ListedClient } from '../../../redis/client-list.js';
 import { fetchText } from '../../runtime/http.js';
 import type { AgentSettings } from '../config/agent-settings.js';
@@ -12,13 +12,20 @@ const GATEWAY_TIMEOUT_MS = 1500;
  */
 export async function clientHosts(
   clients: readonly ListedClient[],
-  { local: host, gatewayPort: port }: AgentSettings,
+  settings: AgentSettings,
 ): Promise<HostConnections[]> {
   const direct = clients.filter((client) => !isRelayed(client)).map(connectionOf);
-  if (port === undefined) return busiestHosts(direct);
-  const options = { host, port, path: CLIENTS_PATH, method: 'POST', agent: false, timeout: GATEWAY_TIMEOUT_MS };
-  const relayed = await fetchText(options)
-    .then((text): HostConnections[] => JSON.parse(text))
+  return busiestHosts([...direct, ...(await askGateway<HostConnections>(settings, CLIENTS_PATH))]);
+}
+
+/** Returns the relay's clients that the server has denied, the most recent one last. */
+export function deniedClients(settings: AgentSettings): Promise<DeniedClient[]> {
+  return askGateway(settings, DENIALS_PATH);
+}
+
+async function askGateway<T>({ local: host, gatewayPort: port }: AgentSettings, path: string): Promise<T[]> {
+  if (port === undefined) return [];
+  return fetchText({ host, port, path, method: 'POST', agent: false, timeout: GATEWAY_TIMEOUT_MS })
+    .then((text): T[] => JSON.parse(text))
     .catch(() => []);
-  return busiestHosts([...direct, ...relayed]);
 }

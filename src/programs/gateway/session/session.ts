@@ -3,6 +3,7 @@ import { copyOf, SMALL_READ_BYTES, type SocketOpener, Wire } from '../net/wire.j
 import type { RelayPort, RelaySession } from '../release/host.js';
 import type { Relay } from '../release/relay.js';
 import { onArrival, type Verdict } from '../release/rules.js';
+import type { Denials } from './denials.js';
 import { type Entry, errorReplies, Outbox, UNDECIDED, UNHELD } from './outbox.js';
 import { countRequests, mayWrite, Router, type RouterServices, type RouterSession } from './router.js';
 
@@ -19,6 +20,8 @@ const NOTHING = Buffer.alloc(0);
 export interface SessionServices extends RouterServices {
   readonly relay: Pick<Relay, 'accept' | 'submit' | 'check' | 'hold' | 'noteWrite' | 'ended'>;
   readonly openServer: SocketOpener;
+  /** @default - denied clients are not recorded */
+  readonly denials?: Denials;
   /** Called once for a client that has not logged in for 10 s. It may need no login. */
   loginOverdue(session: Session): void;
   /** Called if a client is disconnected because it does not read. */
@@ -85,11 +88,14 @@ export class Session implements RelaySession, RouterSession {
     return this.router.replies.hasSucceeded;
   }
 
+  get host(): string {
+    return this.client.socket.remoteAddress?.replace(/^::ffff:/, '') ?? 'a closed connection';
+  }
+
   /** Counts this client as one connection of its host. */
   get connection(): HostConnections {
     const isQuiet = (this.ticks - this.lastRequestTick) * SESSION_TICK_MS >= EVIDENCE_WINDOW_MS;
-    const host = this.client.socket.remoteAddress?.replace(/^::ffff:/, '') ?? 'a closed connection';
-    return { host, connections: 1, idle: Number(isQuiet && this.router.replies.isIdle) };
+    return { host: this.host, connections: 1, idle: Number(isQuiet && this.router.replies.isIdle) };
   }
 
   needsAdmission(): void {
@@ -166,7 +172,8 @@ export class Session implements RelaySession, RouterSession {
 
   deliver = (bytes: string, hasData: boolean, reads: number, keys?: readonly string[]): void => {
     if (this.isClosed) return;
-    const { relay } = this.services;
+    const { relay, denials } = this.services;
+    denials?.review(bytes, this);
     const entry: Entry = { bytes, ticket: UNHELD, reads };
     if (onArrival(this.isAdmitted, hasData) === 'hold') {
       const isChecked = keys && relay.check(this, keys, (verdict) => this.decide(entry, verdict));

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { summaryIn } from '../../../../src/cli/shared/target.js';
+import { USER_LIST_KEY, type UserList } from '../../../../src/contract/users.js';
 import { manifests } from './environment.js';
 import { type Container, containersOf, type Job, type KubeObject, type PodSpec, type StatefulSet } from './objects.js';
 
@@ -132,7 +133,13 @@ export class RenderedTopology {
     const ofUsers = sources.flatMap(({ secret: source }) =>
       source !== undefined && source.name === secret?.name ? (source.items ?? []) : [],
     );
-    return secret ? [secret.key, ...ofUsers.map(({ key }) => key)] : [];
+    // Earlier releases have no list, and mount each user's key.
+    const list = this.ofKind<KubeObject & { data?: Record<string, string> }>('ConfigMap').find(
+      ({ data }) => data?.[USER_LIST_KEY],
+    );
+    const { users = [] }: Partial<UserList> = JSON.parse(list?.data?.[USER_LIST_KEY] ?? '{}');
+    const keys = [...ofUsers.map(({ key }) => key), ...users.flatMap(({ passwordKey }) => passwordKey ?? [])];
+    return secret ? [secret.key, ...keys] : [];
   }
 
   /** The name of the TLS Secret. Undefined without TLS. */
