@@ -23,7 +23,7 @@ const PERIODS = {
 
 export interface RetentionPlan {
   readonly remove: readonly Backup[];
-  /** The newest `policy.last` backups, or all if there are fewer. All archived writes since the oldest of these backups are kept. */
+  /** The backups that `policy.last` and `policy.daily` keep. All archived writes since the oldest of them are kept. */
   readonly recent: readonly Backup[];
   readonly collapses: readonly Collapse[];
 }
@@ -49,9 +49,10 @@ export function planRetention(
   // A collapse is a sudden drop in the amount of data. If the last backup before a collapse failed its restore test, an
   // earlier backup is needed too.
   const collapses = [...protectedCollapses(sorted), ...protectedCollapses(sorted.filter((one) => !hasFailedTest(one)))];
+  const daily = newestPerPeriod(counted, PERIODS.daily, policy.daily);
   const keep = new Set([
     ...past.filter((one) => newestFirst(one, oldestRecent) <= 0),
-    ...newestPerPeriod(counted, PERIODS.daily, policy.daily),
+    ...daily,
     ...newestPerPeriod(counted, PERIODS.weekly, policy.weekly),
     ...newestPerPeriod(counted, PERIODS.monthly, policy.monthly),
     // The two newest backups that passed a restore test are kept. Keeping only the newest is not enough: a concurrent
@@ -60,7 +61,7 @@ export function planRetention(
     // The backup after a collapse stays as well, because later runs detect the collapse by comparing the two.
     ...collapses.flatMap(({ before, after }) => [before, after]),
   ]);
-  return { remove: past.filter((one) => !keep.has(one)), recent, collapses };
+  return { remove: past.filter((one) => !keep.has(one)), recent: [...recent, ...daily], collapses };
 }
 
 function hasFailedTest({ tested }: Backup): boolean {

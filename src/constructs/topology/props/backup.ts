@@ -63,7 +63,7 @@ export interface BackupOptions extends BackupStoreOptions {
   readonly keep?: number;
   /**
    * Also keeps the last backup of each day, for this many days. Days without a backup do not count.
-   * @default 0
+   * @default - 16, which reaches back two weeks with any schedule, or 0 if `keep` is set
    */
   readonly keepDaily?: number;
   /**
@@ -221,6 +221,8 @@ export const backupKeys: EntriesOf<BackupProps> = {
 };
 
 const DEFAULT_KEEP = 14;
+/** Two weeks lie between the last backup of the oldest day and the first backup of today. */
+const DEFAULT_KEEP_DAILY = 16;
 /**
  * The default schedule of restore tests. A test needs as much memory as a server for a few minutes, so it runs at a
  * quiet time.
@@ -243,7 +245,8 @@ export function resolveBackup(
 }
 
 function resolvedBackup(backup: BackupOptions, name: string, memory: Size): ResolvedBackup {
-  const { keep = DEFAULT_KEEP, keepDaily: daily, keepWeekly: weekly, keepMonthly: monthly, timeout } = backup;
+  const { keep = DEFAULT_KEEP, keepWeekly: weekly, keepMonthly: monthly, timeout } = backup;
+  const daily = backup.keepDaily ?? (backup.keep === undefined ? DEFAULT_KEEP_DAILY : undefined);
   const { base, perGibibyte } = DEFAULT_TIMEOUT_SECONDS;
   return {
     ...locationOf(`${backup.to.replace(/\/+$/, '')}/${name}`, backup),

@@ -1,4 +1,6 @@
+import { Size } from 'cdk8s';
 import { expect, test } from 'vitest';
+import { resolveBackup } from '../../../../src/constructs/topology/props/backup.js';
 import type { Backup } from '../../../../src/contract/backups/catalog.js';
 import type { RetentionPolicy } from '../../../../src/contract/backups/retention-policy.js';
 import { planRetention } from '../../../../src/programs/backup/retention.js';
@@ -68,4 +70,24 @@ test.each<[string, number, Partial<Backup>[], number[]]>([
   ['goes once there are `keep` other backups', 2, [{ forArchive: true }, {}, {}], [2, 3]],
 ])("the archiver's first backup, which starts the recovery window, %s", (_, last, fields, expected) => {
   expect(days(kept({ last }, daily(...fields)))).toEqual(expected);
+});
+
+test.each([
+  ['*/30 * * * *', 0.5],
+  ['0 * * * *', 1],
+  ['0 */6 * * *', 6],
+  ['0 0 * * *', 24],
+  ['0 0 * * 0', 168],
+])('by default, backups and archived writes reach back two weeks with the schedule %s', (schedule, hours) => {
+  const { backup } = resolveBackup({ backup: { schedule, to: 's3:a' } }, { name: 'cache', memory: Size.gibibytes(1) });
+  const policy = backup?.retention as RetentionPolicy;
+  // The history ends at midnight, when the daily backups reach back least far.
+  const history = Array.from({ length: (21 * 24) / hours + 1 }, (_, index) => ({
+    time: new Date(Date.UTC(2026, 9, 4) + index * hours * 3_600_000).toISOString(),
+  }));
+  const left = kept(policy, history).map(
+    (time, sequence) => ({ name: time, time, sequence, keys: 100, bytes: 1000 }) as Backup,
+  );
+  const { recent } = planRetention(left, left.at(-1) as Backup, policy);
+  expect(recent.some(({ time }) => time <= '2026-10-11T00:00:00.000Z')).toBe(true);
 });
