@@ -94,7 +94,7 @@ async function replace(
     const preconditions = isUnbound(step.old) ? { uid, resourceVersion } : { uid };
     const path = `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${step.name}`;
     const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'DeleteOptions', preconditions });
-    await kubectl.run(['delete', '--raw', path, '-f', '-'], { stdin, uninterruptible: true });
+    await kubectl.request('delete', path, { stdin, uninterruptible: true });
   }
   const { pod } = objectsOfStep(step, objects);
   if (!pod) return;

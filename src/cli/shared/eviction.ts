@@ -13,5 +13,5 @@ export async function evictPod({ name, namespace, uid }: KubeObject['metadata'],
     deleteOptions: { preconditions: { uid } },
   };
   const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`;
-  await kubectl.run(['create', '--raw', path, '-f', '-'], { stdin: JSON.stringify(eviction) });
+  await kubectl.request('create', path, { stdin: JSON.stringify(eviction) });
 }

@@ -45,6 +45,7 @@ export class Kubectl implements KubectlProps {
   readonly context?: string;
   readonly timeout: number;
   private readonly program = process.env.KUBECTL || 'kubectl';
+  private server?: Promise<URL | null>;
 
   constructor({ namespace, context, timeout = KUBECTL_TIMEOUT_MS }: KubectlProps = {}) {
     this.namespace = namespace;
@@ -63,6 +64,32 @@ export class Kubectl implements KubectlProps {
       ? `no reply in ${(options.timeout ?? this.timeout) / 1000} s`
       : withoutKlog(stderr) || `status ${code}`;
     throw new Error(`kubectl ${args.slice(0, 2).join(' ')}: ${problem}`);
+  }
+
+  /**
+   * Sends a request to a path of the API, and returns the reply. `options.stdin` is the request's body.
+   * @throws if kubectl fails or times out
+   */
+  async request(verb: 'get' | 'create' | 'delete', path: string, options: RunOptions = {}): Promise<string> {
+    this.server ??= this.readServer();
+    const server = await this.server;
+    // Before 1.34, `--raw` drops the path of a server's address, as behind Rancher. Later versions keep it. Moving that
+    // path into the request works with both.
+    const prefix = server?.pathname.replace(/\/+$/, '') ?? '';
+    const address = server && prefix !== '' ? [prefix + path, '--server', server.origin] : [path];
+    return this.run([verb, '--raw', ...address, ...(options.stdin === undefined ? [] : ['-f', '-'])], options);
+  }
+
+  /** Returns the API server's address in the kubeconfig. A pod that uses its ServiceAccount has none. */
+  private async readServer(): Promise<URL | null> {
+    const { stdout } = await this.attempt([
+      'config',
+      'view',
+      '--minify',
+      '-o',
+      'jsonpath={.clusters[0].cluster.server}',
+    ]);
+    return /^https?:/.test(stdout) ? URL.parse(stdout.trim()) : null;
   }
 
   /** Lists the objects of the given comma-separated kinds that have all of these labels. */

@@ -28,7 +28,7 @@ export async function proxiedStatus<T>(
 ): Promise<PodReply<T>> {
   const path = `/api/v1/namespaces/${namespace}/pods/${name}:${port}/proxy/status?refresh`;
   try {
-    return { value: parse(await kubectl.run(['get', '--raw', path], options)) };
+    return { value: parse(await kubectl.request('get', path, options)) };
   } catch (error) {
     const { message } = error as Error;
     const problem = isForbidden(message)
