@@ -1,7 +1,7 @@
 import type { CliLogin } from '../../contract/cli-login.js';
 import type { cliCommand } from '../commands/operations.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
-import { Kubectl } from '../shared/kubectl.js';
+import { asInvoked, Kubectl } from '../shared/kubectl.js';
 import { targetOf } from '../shared/target.js';
 import { describeSilence, findMaster, findPod, observeRunning, runInAgent } from '../status/agents.js';
 import type { ObservedPod } from '../status/observation.js';
@@ -15,6 +15,8 @@ const WITH_PASSWORD = [
   /^(-\S+ (\S+ )?)*(AUTH|(HELLO|MIGRATE)( .*)? AUTH2?|ACL SETUSER .* [<>]\S+)( |$)/i,
   /(^| )(CONFIG SET|SENTINEL SET) (.* )?(requirepass|masterauth|primaryauth|auth-pass|sentinel-pass) /i,
 ];
+/** The commands that replace the master without waiting for the agents or the replicas. */
+const CHANGES_MASTER = /^(-\S+ (\S+ )?)*(SENTINEL FAILOVER|FAILOVER|REPLICAOF|SLAVEOF)( |$)/i;
 /** The options that make redis-cli read standard input even if a command is given as arguments. */
 const READS_INPUT = ['-x', '-X', '--pipe'];
 
@@ -25,6 +27,13 @@ export async function run(operand: string, args: readonly string[], options: Cli
   if (WITH_PASSWORD.some((pattern) => pattern.test(args.join(' ')))) {
     throw new UsageError(
       "The command contains a password, which would appear in the API server's audit log. Log in with --user, or send the command through standard input.",
+    );
+  }
+  if (CHANGES_MASTER.test(args.join(' '))) {
+    throw new UsageError(
+      asInvoked(
+        `This command can lose acknowledged writes. To change the master without loss, run cdk8s-redis-sentinel switchover ${operand}`,
+      ),
     );
   }
   const kubectl = new Kubectl({ ...target.kubectl, timeout });

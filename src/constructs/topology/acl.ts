@@ -187,7 +187,8 @@ export function sentinelUsers(props: AclProps): string {
     ),
     diagnostics: [...discoveryCommands, ...commands('ping client|setname client|list acl|log').slice(1)],
     ...(hasMoverUser && { mover: application }),
-    [ADMIN_USER]: ALL_PERMISSIONS,
+    // Only in `durable` do the agents turn SENTINEL FAILOVER into a switchover. Elsewhere, it loses writes.
+    [ADMIN_USER]: [...ALL_PERMISSIONS, ...(props.isDurable ? [] : ['-sentinel|failover'])],
     ...backup,
     [VERIFICATION_USER]: application,
   });

@@ -6,6 +6,7 @@ import { signalAll } from '../../../src/cli/rehearse/processes.js';
 import { storeSwitchoverRequest } from '../../../src/programs/agent/election/switchover-request.js';
 import type { Machines } from '../../support/machines/machines.js';
 import type { ContainerName, Traffic } from '../../support/rehearsal-network.js';
+import { forceSentinelFailover } from '../../support/sentinel-failover.js';
 
 /** The faults of a burst start within this time, and most last longer, so they overlap. */
 const BURST_START_MS = 2000;
@@ -163,6 +164,6 @@ async function switchover({ machines: { rehearsal }, master }: FaultTarget): Pro
 }
 
 async function sentinelFailover({ machines: { rehearsal }, pod }: FaultTarget): Promise<boolean> {
-  const reply = rehearsal.view.sentinel(pod, 'SENTINEL', 'FAILOVER', rehearsal.endpoints.masterName);
+  const reply = forceSentinelFailover(rehearsal, pod);
   return (await reply.catch(() => undefined)) === 'OK';
 }

@@ -8,6 +8,7 @@ import { Profile } from '../../../src/index.js';
 import { inBullMq, installedBullMq } from '../../e2e/clients/programs/bullmq.js';
 import { installedGlide } from '../../e2e/clients/programs/glide.js';
 import { read } from '../../repository/docs/support/pages.js';
+import { forceSentinelFailover } from '../../support/sentinel-failover.js';
 import { SOON } from '../engines/support.js';
 import { hasHaproxy, RehearsedProxy } from '../topology/support/proxy.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
@@ -52,7 +53,7 @@ it.skipIf(!hasHaproxy)(
     await expectWriteOn(master);
     // This blocks for longer than the recipe's `requestTimeout`.
     expect(await cache.blpop(['jobs'], 4)).toBeNull();
-    await rehearsal.view.sentinel(master, 'SENTINEL', 'FAILOVER', rehearsal.endpoints.masterName);
+    await forceSentinelFailover(rehearsal, master);
     await expectWriteOn(await rehearsal.masterOtherThan(master));
     const second = await rehearsal.healthy();
     rehearsal.killServer(second);

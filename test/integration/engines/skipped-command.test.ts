@@ -6,6 +6,7 @@ import type { Finding } from '../../../src/cli/status/evaluation.js';
 import { Engine, Persistence, Profile, type RedisSentinelProps } from '../../../src/index.js';
 import { leavesCopiesDifferent } from '../../support/audit/rehearsal.js';
 import { orSkipped } from '../../support/or-skipped.js';
+import { forceSentinelFailover } from '../../support/sentinel-failover.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
 import { restarts, timesLogged } from '../topology/support/agent.js';
 import { inAgent } from '../topology/support/in-agent.js';
@@ -220,7 +221,7 @@ describe('if every replica has skipped a command', () => {
   it('SENTINEL FAILOVER leaves the master in place', { tags: 'long' }, async () => {
     const { rehearsal, master } = await healthyRehearsal();
     await sendRejected(rehearsal, master);
-    await rehearsal.view.sentinel(master, 'SENTINEL', 'FAILOVER', rehearsal.endpoints.masterName);
+    await forceSentinelFailover(rehearsal, master);
     await expect.poll(() => timesLogged(rehearsal, master, 'switchover-refused'), SOON).toBeGreaterThan(0);
     expect([await rehearsal.healthy(), await hasKey(rehearsal)]).toEqual([master, 1]);
   });

@@ -11,6 +11,7 @@ import { isAtLeast } from '../../../src/contract/versions/version.js';
 import { canEnforceLimits } from '../../support/cgroups.js';
 import { GROWTHS, growValues, localClient } from '../../support/growing-values.js';
 import { limitOf, versionOf } from '../../support/old-engines.js';
+import { forceSentinelFailover } from '../../support/sentinel-failover.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { untilEvaluated } from './support/status.js';
 
@@ -135,7 +136,7 @@ it('a cache gets its normal maxmemory back if a client turns eviction off', { ta
 
 it('a master gets its normal maxmemory back when it becomes a replica', { tags: 'long' }, async () => {
   const { rehearsal, master, untilRestored } = await fragmentedCache();
-  await rehearsal.view.sentinel(master, 'SENTINEL', 'FAILOVER', 'mymaster');
+  await forceSentinelFailover(rehearsal, master);
   await rehearsal.until(async () => (await rehearsal.healthy()) !== master, 'the master has not changed');
   await untilRestored();
   expect(await rehearsal.view.redis(await rehearsal.healthy(), 'SET', 'key', 'value')).toBe('OK');

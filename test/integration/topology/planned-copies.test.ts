@@ -12,6 +12,7 @@ import type { RedisSentinelProps } from '../../../src/constructs/topology/props.
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { hasEngine } from '../../support/agent/engine.js';
 import { patchedAgent } from '../../support/patched-agent.js';
+import { forceSentinelFailover } from '../../support/sentinel-failover.js';
 import { timesLogged, untilLogged } from './support/agent.js';
 import { addKeys, fill } from './support/data.js';
 import { keysInKept } from './support/kept-keys.js';
@@ -274,8 +275,7 @@ it('SENTINEL FAILOVER under writes reports a copy, because it loses some', LONG,
 });
 
 async function failOver(rehearsal: Rehearsal, master: string): Promise<void> {
-  const { view, endpoints } = rehearsal;
-  const isAccepted = async () => (await view.sentinel(master, 'SENTINEL', 'FAILOVER', endpoints.masterName)) === 'OK';
+  const isAccepted = async () => (await forceSentinelFailover(rehearsal, master)) === 'OK';
   await rehearsal.until(isAccepted, 'the Sentinel finds no replica', { everyMs: 200 });
   await rehearsal.masterOtherThan(master);
   await untilSettled(rehearsal);

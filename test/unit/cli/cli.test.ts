@@ -14,3 +14,10 @@ test.each([
 ])('cli refuses to put the password of "%s" on a command line', async (command) => {
   await expect(run('cache', command.split(' '), {})).rejects.toThrow('contains a password');
 });
+
+test.each(['SENTINEL FAILOVER mymaster', '--raw sentinel failover mymaster', 'REPLICAOF NO ONE', '-n 1 FAILOVER'])(
+  'cli refuses "%s", and names the command that loses no write',
+  async (command) => {
+    await expect(run('cache', command.split(' '), {})).rejects.toThrow('switchover cache');
+  },
+);

@@ -11,6 +11,7 @@ import type { AgentSettings } from '../config/agent-settings.js';
 import { tlsOptions } from '../health/connections.js';
 import { enabledUsers, isInternal, listedUsers } from '../secrets/accounts.js';
 import { internalPassword, readSecret } from '../secrets/passwords.js';
+import { ownName } from '../secrets/tls-store.js';
 import { internalEndpointOf } from '../tls/endpoints.js';
 
 const PASSWORD_FILE_PREFIX = 'cli-password.';
@@ -75,7 +76,19 @@ function connectionOptions(settings: AgentSettings, part: Target): string[] {
   const [newest] = filesIn(settings.runDir, /^tls\.[0-9a-f]+$/).sort((a, b) => b.modifiedAt - a.modifiedAt);
   if (!newest) throw new Error('The pod has no valid certificate yet. Run status to see why.');
   const file = (name: keyof typeof TLS_FILES) => join(newest.path, TLS_FILES[name]);
-  return [...address, '--tls', '--cacert', file('ca'), '--cert', file('cert'), '--key', file('key')];
+  // Since Redis 8.12, redis-cli checks the certificate's name against `--sni`, or else against the loopback address.
+  const tls = [
+    '--tls',
+    '--sni',
+    ownName(settings),
+    '--cacert',
+    file('ca'),
+    '--cert',
+    file('cert'),
+    '--key',
+    file('key'),
+  ];
+  return [...address, ...tls];
 }
 
 function filesIn(folder: string, pattern: RegExp) {

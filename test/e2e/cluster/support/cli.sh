@@ -5,7 +5,7 @@ set -eu
 export REDISCLI_AUTH="$PASSWORD" VALKEYCLI_AUTH="$PASSWORD"
 ca=$(sed -n 's/^tls-ca-cert-file "\(.*\)"$/\1/p' "$RUN_DIR/redis.conf")
 if [ -n "$ca" ]; then
-  cli() { "$ENGINE-cli" -e --user cli:admin --tls --cacert "$ca" "$@"; }
+  cli() { "$ENGINE-cli" -e --user cli:admin --tls --insecure "$@"; }
 else
   cli() { "$ENGINE-cli" -e --user cli:admin "$@"; }
 fi
