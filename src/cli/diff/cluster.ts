@@ -12,7 +12,7 @@ import { volumesOf } from './objects.js';
 import { generatedSecrets } from './secrets.js';
 
 /** The kinds of object that the rules read. Pods are read only for their readiness. */
-const KINDS = ['statefulsets', 'deployments', 'services', 'configmaps', 'networkpolicies', 'pods'];
+const KINDS = ['statefulsets', 'deployments', 'cronjobs', 'services', 'configmaps', 'networkpolicies', 'pods'];
 const CONCURRENT_DRY_RUNS = 4;
 
 /** Reads the running version of a topology, and tries the pods of the new version `objects`. */
@@ -90,9 +90,15 @@ function podOf(workload: KubeObject) {
   return {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { ...metadata, name: `${workload.metadata.name}-dry-run` },
+    metadata: { ...metadata, name: `${workload.metadata.name}-dry-run`, ownerReferences: [ownerOf(workload)] },
     spec: { ...spec, volumes: [...claims, ...(spec.volumes ?? [])] },
   };
+}
+
+/** Returns the controller that a workload's pods would have, because a policy may refuse pods without one. */
+function ownerOf({ apiVersion, kind, metadata: { name } }: KubeObject) {
+  const controller = kind === 'Deployment' ? 'ReplicaSet' : kind === 'CronJob' ? 'Job' : kind;
+  return { apiVersion, kind: controller, name, uid: '00000000-0000-0000-0000-000000000000', controller: true };
 }
 
 function refusalOf(object: KubeObject, error: string): DiffFinding {

@@ -9,6 +9,7 @@ import { CLIENTS } from './clients.js';
 import { AREAS, type DiffFinding, type DiffRule, type DiffSides, type Fact, ifBoth } from './finding.js';
 import { byName, clusterChanges, manifestChanges, type ObjectChanges, volumesOf } from './objects.js';
 import { PODS, podTemplateOf } from './pods.js';
+import { weakenedProtections } from './protections.js';
 import { foreignSecrets } from './secrets.js';
 import { TOPOLOGY } from './topology.js';
 import { TopologyManifest } from './topology-manifest.js';
@@ -250,6 +251,7 @@ function effectsOf(pair: TopologyPair): Comparison {
     ...refusedPods,
     ...libraryChange(sides),
     ...incomplete,
+    ...weakenedProtections(sides),
     ...unusualRollouts(sides),
     ...[...byName(after)].flatMap(([name, object]) => immutableFieldFindings(old.get(name), object)),
     ...rules.flatMap((rule) => applyRule(rule, sides)),

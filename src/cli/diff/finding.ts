@@ -11,7 +11,7 @@ export interface DiffFinding {
   /**
    * The severity:
    * - `refused`: Kubernetes rejects the change.
-   * - `danger`: Kubernetes accepts the change, but data can be lost or the rollout can get stuck.
+   * - `danger`: Kubernetes accepts the change, but data can be lost, a protection gets weaker, or the rollout can get stuck.
    * - `change`: any other effect.
    */
   readonly kind: 'refused' | 'danger' | 'change';

@@ -61,7 +61,7 @@ export function clusterChanges(
   };
 }
 
-function inventoryOf(objects: readonly KubeObject[]): string[] {
+export function inventoryOf(objects: readonly KubeObject[]): string[] {
   const annotations = objects.find(isServerSet)?.metadata.annotations ?? {};
   return [INVENTORY_ANNOTATION, HASHED_INVENTORY_ANNOTATION]
     .flatMap((key) => parseInventory(annotations[key] ?? ''))

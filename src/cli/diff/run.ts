@@ -203,7 +203,6 @@ export function comparisonText({
   members,
   warnings = [],
 }: Group): string {
-  const rest = othersText(objects, findings);
   return [
     `${colored('bold', topology)}: ${summary(change, findings)}`,
     ...(members === undefined ? [] : wrapped(members, WIDTH)),
@@ -213,7 +212,7 @@ export function comparisonText({
       const isApart = i === 0 || finding.kind !== 'change' || findings[i - 1]?.kind !== 'change';
       return [...(isApart ? [''] : []), ...findingLines(finding)];
     }),
-    ...(rest === undefined ? [] : ['', ...wrapped(rest, WIDTH)]),
+    ...objectLists(objects, findings).flatMap((list) => ['', ...wrapped(list, WIDTH)]),
     ...warnings.flatMap((warning) => ['', ...wrapped(`warning: ${warning}`, WIDTH)]),
   ].join('\n');
 }
@@ -229,7 +228,6 @@ function findingLines({ kind, area, message, advice, commands = [] }: DiffFindin
 
 function comparisonMarkdown({ topology, change, verdict, findings, objects, members, warnings = [] }: Group): string {
   const of = (kind: DiffFinding['kind']) => findings.filter((finding) => finding.kind === kind);
-  const rest = othersText(objects, findings);
   return [
     `### \`${topology}\`: ${summary(change, findings)}`,
     ...(members === undefined ? [] : ['', `\`${members}\``]),
@@ -237,7 +235,7 @@ function comparisonMarkdown({ topology, change, verdict, findings, objects, memb
     ...section('Kubernetes refuses', of('refused')),
     ...section('Dangerous', of('danger')),
     ...section('Effects', of('change')),
-    ...(rest === undefined ? [] : ['', rest]),
+    ...objectLists(objects, findings).flatMap((list) => ['', list]),
     ...warnings.flatMap((warning) => ['', `**Warning:** ${warning}.`]),
   ].join('\n');
 }
@@ -270,16 +268,22 @@ function summary(change: Comparison['change'], findings: readonly DiffFinding[])
 
 /**
  * Returns the objects that the output lists. Findings explain the changes of pods and configuration, and the objects
- * that a feature adds or removes.
+ * that a feature adds.
  */
 function listedObjects(objects: Comparison['objects'], findings: readonly DiffFinding[]): Comparison['objects'] {
   if (findings.length === 0) return objects;
-  return { new: [], changed: objects.changed.filter((name) => !/^(StatefulSet|ConfigMap|Job) /.test(name)), gone: [] };
+  return {
+    new: [],
+    changed: objects.changed.filter((name) => !/^(StatefulSet|ConfigMap|Job) /.test(name)),
+    gone: objects.gone,
+  };
 }
 
-function othersText(objects: Comparison['objects'], findings: readonly DiffFinding[]): string | undefined {
-  const named = Object.values(listedObjects(objects, findings)).flat();
-  return named.length === 0 ? undefined : `Objects that differ: ${named.join(', ')}`;
+/** Returns the paragraphs that list objects. */
+function objectLists(objects: Comparison['objects'], findings: readonly DiffFinding[]): string[] {
+  const { gone, ...others } = listedObjects(objects, findings);
+  const lists = { 'Objects that differ': Object.values(others).flat(), 'Objects that are removed': gone };
+  return Object.entries(lists).flatMap(([title, names]) => (names.length > 0 ? `${title}: ${names.join(', ')}` : []));
 }
 
 function plain(text: string): string {
@@ -336,7 +340,7 @@ function withPlaceholders({
     commands: commands?.map(command),
   });
   // Changed objects affect the grouping only if the output lists them.
-  const isShown = change === 'changed';
+  const isShown = change !== 'new';
   const shown = listedObjects(objects, findings);
   const names = (list: readonly string[]) =>
     isShown ? list.map((object) => object.replace(` ${name}`, ' NAME').replace(/-[0-9a-f]{8,}\b/, '-HASH')) : [];

@@ -362,7 +362,7 @@ export const CASES: readonly Case[] = [
   [
     'clients: the master behind a node port',
     'access: { master: true }',
-    'access: { master: { type: NodePort } }\nallowPlainText: true',
+    'access: { master: { type: NodePort } }\nallowPlainText: true\nnetwork: open',
     'clients',
     'change',
     /cache-master is a NodePort/,
@@ -370,7 +370,7 @@ export const CASES: readonly Case[] = [
   [
     'clients: replicas behind a node port',
     'access: { read: true }',
-    'access: { read: { type: NodePort } }\nallowPlainText: true',
+    'access: { read: { type: NodePort } }\nallowPlainText: true\nnetwork: open',
     'clients',
     'change',
     /cache-read is a NodePort/,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { clusterChanges } from '../../../../src/cli/diff/objects.js';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
+import { SCRAPED_YAML } from '../../constructs/scraped.js';
 import { type Answers, FakeKubectl } from '../support/fake-kubectl.js';
 import { objectsOf } from './topologies.js';
 
@@ -10,7 +11,9 @@ const backup = (more: string) => `backup: { schedule: "0 3 * * *", to: "s3:bucke
 /** Runs `diff --cluster`. Without `running`, the topology is new. */
 async function diff(text: string, running: string | undefined, more: Answers = {}) {
   const live = running === undefined ? [] : objectsOf(running);
-  const listed = live.filter(({ kind }) => /^(StatefulSet|Deployment|Service|ConfigMap|NetworkPolicy)$/.test(kind));
+  const listed = live.filter(({ kind }) =>
+    /^(StatefulSet|Deployment|CronJob|Service|ConfigMap|NetworkPolicy)$/.test(kind),
+  );
   const answers = { 'get -f': list(live), 'get ': list(listed), create: {}, ...more };
   const kubectl = new FakeKubectl(answers, { 'cache.yaml': text || 'memory: 1Gi' });
   const { status, stdout } = await kubectl.run('diff', 'cache.yaml', '--cluster');
@@ -18,11 +21,21 @@ async function diff(text: string, running: string | undefined, more: Answers = {
 }
 
 describe('diff --cluster compares every object', () => {
+  test('and reports the end of the backups', async () => {
+    const { status, text } = await diff('', backup(''));
+    expect(text).toMatch(/danger This weakens the backups: no more backups.* are removed: .*CronJob cache-backup/);
+    expect(status).toBe(3);
+  });
+
   test.each([
-    [backup('keep: 14'), backup('keep: 1'), 'CronJob cache-backup'],
-    [backup('keep: 14'), `${backup('keep: 1')}maxmemoryPolicy: allkeys-lru`, 'CronJob cache-backup'],
-    [backup('keep: 3, keepDaily: 7'), backup('keep: 3'), 'CronJob cache-backup'],
-    ['metrics: { monitor: { interval: 10s } }', 'metrics: { monitor: { interval: 20s } }', 'PodMonitor cache'],
+    [backup('keep: 1'), backup('keep: 14'), 'CronJob cache-backup'],
+    [backup('keep: 1'), `${backup('keep: 14')}redisConfig: { hz: 20 }`, 'CronJob cache-backup'],
+    [backup('keep: 30, keepDaily: 7'), backup('keep: 30'), 'CronJob cache-backup'],
+    [
+      `${SCRAPED_YAML}metrics: { monitor: { interval: 10s } }`,
+      `${SCRAPED_YAML}metrics: { monitor: { interval: 20s } }`,
+      'PodMonitor cache',
+    ],
     ['verification: true', 'verification: { drill: switchover }', 'Job cache-verify-'],
   ])('from %j to %j', async (running, text, object) => {
     expect(await diff(text, running)).toMatchObject({ status: 1, text: expect.stringContaining(object) });
@@ -125,6 +138,15 @@ describe('diff --cluster tries the pods in a dry run', () => {
     expect(pods.map(({ metadata }) => metadata.name)).toEqual(
       expect.arrayContaining(['cache-dry-run', 'cache-backup-dry-run']),
     );
+  });
+
+  test('with the controller that a policy against bare pods requires', async () => {
+    const { calls } = await diff(`${backup('')}access: { master: true }`, undefined);
+    const pods = calls.filter(({ words }) => words[0] === 'create').map(({ stdin }) => JSON.parse(stdin ?? ''));
+    const owners = pods.map(
+      ({ metadata }) => metadata.ownerReferences?.find(({ controller }: { controller?: true }) => controller)?.kind,
+    );
+    expect(new Set(owners)).toEqual(new Set(['Job', 'ReplicaSet', 'StatefulSet']));
   });
 
   test.each([

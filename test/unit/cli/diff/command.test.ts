@@ -138,7 +138,7 @@ describe('diff', () => {
     });
     const calls = standIn.calls.map(({ words }) => words.join(' '));
     expect(calls.filter((call) => !call.includes('--dry-run=server'))).toEqual([
-      '--namespace caches get statefulsets,deployments,services,configmaps,networkpolicies,pods -l app.kubernetes.io/name=redis-sentinel -o json',
+      '--namespace caches get statefulsets,deployments,cronjobs,services,configmaps,networkpolicies,pods -l app.kubernetes.io/name=redis-sentinel -o json',
       'get -f - --ignore-not-found --show-managed-fields -o json',
     ]);
     expect(standIn.calls[1]?.stdin).not.toContain('"name":"shop-auth"');

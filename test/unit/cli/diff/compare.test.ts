@@ -70,7 +70,7 @@ it.each([
   ['', 'tls: { secret: {} }', /^Commit `transition: accept` first/],
   [`${ASYNC}tls: { secret: {} }`, `${ASYNC}tls: { secret: {}, transition: prefer }`, /commit `transition: internal`$/],
 ])("the change from '%s' to '%s' names the next commit", (before, after, advice) => {
-  expect(changed(before, after).findings[0]?.advice).toMatch(advice);
+  expect(changed(before, after).findings.find(({ field }) => field.includes('TLS_TRANSITION'))?.advice).toMatch(advice);
 });
 
 it('adding a user replaces no server, even if a workload is bound to it in the same commit', () => {

@@ -1,0 +1,137 @@
+// Every change that ends or weakens a protection is a danger, even if the rollout itself loses nothing.
+
+import type { CronJobSpec } from 'kubernetes-types/batch/v1.js';
+import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
+import { Schedule } from '../../constructs/kube/schedule.js';
+import { TLS_CLIENTS } from '../../constructs/tls/tls.js';
+import { isExposed } from '../../constructs/topology/props/plain-text.js';
+import { topologyOf } from '../../contract/names.js';
+import { containersOf, podSpecsIn, variableOf } from '../shared/kubernetes.js';
+import { listed } from '../shared/phrases.js';
+import { TLS_STAGES } from '../shared/stages.js';
+import type { DiffSides, Fact } from './finding.js';
+import { newOpenings } from './network-openings.js';
+import { inventoryOf } from './objects.js';
+import { claimsOf, type TopologyManifest } from './topology-manifest.js';
+
+/**
+ * The strength of each aspect of a protection, by the words that describe its loss. More is safer, and true is safer than
+ * false. An aspect is compared only if both versions have it.
+ */
+type Strengths = Readonly<Record<string, number | boolean | undefined>>;
+
+const PROTECTIONS: Readonly<Record<string, (topology: TopologyManifest) => Strengths>> = {
+  'the backups': backups,
+  TLS: encryption,
+  authentication,
+  persistence,
+};
+
+export function weakenedProtections({ before, after }: DiffSides): Fact[] {
+  const losses = Object.entries(PROTECTIONS).map(([name, strengthsOf]) => {
+    const [old, now] = [strengthsOf(before), strengthsOf(after)];
+    return { name, lost: Object.keys(old).filter((aspect) => Number(now[aspect]) < Number(old[aspect])) };
+  });
+  return [...losses, { name: 'network isolation', lost: [...new Set(newOpenings(before, after))] }]
+    .filter(({ lost }) => lost.length > 0)
+    .map(({ name, lost }) => ({
+      area: 'guarantees',
+      kind: 'danger',
+      field: name,
+      message: `This weakens ${name}: ${listed(lost)}`,
+    }));
+}
+
+const DAY_SECONDS = 86_400;
+
+function backups(topology: TopologyManifest): Strengths {
+  const scheduled = (name: string) => {
+    const spec = topology.find('CronJob', name)?.spec as CronJobSpec | undefined;
+    const gap = spec && !spec.suspend ? Schedule.parse(spec.schedule)?.longestGap : undefined;
+    return gap === undefined ? undefined : { gap, containers: podSpecsIn(spec).flatMap(containersOf) };
+  };
+  const backup = scheduled(topology.names.backup);
+  const exists = { 'no more backups are taken': backup !== undefined };
+  if (!backup) return exists;
+  // Without KEEP, no backup is deleted.
+  const isPruned = variableOf(backup.containers, 'KEEP') !== undefined;
+  const kept = (variable: string) => (isPruned ? Number(variableOf(backup.containers, variable) ?? 0) : Infinity);
+  // Each rule keeps one backup for each period that has one.
+  const reach = (variable: string, days: number) => kept(variable) * Math.max(backup.gap, days * DAY_SECONDS);
+  const reaches = [reach('KEEP', 0), reach('KEEP_DAILY', 1), reach('KEEP_WEEKLY', 7), reach('KEEP_MONTHLY', 30)];
+  // A backup stays if any rule keeps it, so a rule counts together with the finer ones.
+  const reachOfFirst = (rules: number) => Math.max(...reaches.slice(0, rules));
+  return {
+    ...exists,
+    'backups are taken less often': -backup.gap,
+    'fewer recent backups are kept': kept('KEEP'),
+    'daily backups reach back less far': backup.gap > DAY_SECONDS ? undefined : reachOfFirst(2),
+    'weekly backups reach back less far':
+      kept('KEEP_WEEKLY') > 0 || kept('KEEP_MONTHLY') > 0 ? reachOfFirst(3) : undefined,
+    'the oldest backups are deleted sooner': reachOfFirst(4),
+    'point-in-time recovery ends': topology.workload('archive') !== undefined,
+    'restores are tested less often, or never': -(scheduled(topology.names.restoreTest)?.gap ?? Infinity),
+  };
+}
+
+function encryption(topology: TopologyManifest): Strengths {
+  const servers = topology.workload('server');
+  const stage = servers && TLS_STAGES.stageOf(servers);
+  const feeder = containersOf((topology.workload('mover') ?? topology.workload('bridge'))?.spec.template.spec);
+  const isOpen = ownObjects(topology, 'Service').some(({ spec }) => isExposed((spec as ServiceSpec).type));
+  return {
+    'more connections may be unencrypted': stage,
+    'fewer clients need a certificate': Math.max(
+      0,
+      (TLS_CLIENTS as readonly unknown[]).indexOf(topology.setting('TLS_CLIENTS')),
+    ),
+    'a Service exposes the data without TLS': !isOpen || stage === TLS_STAGES.stages.length - 1,
+    'the connection to the other installation is unencrypted':
+      feeder.length > 0 ? variableOf(feeder, 'EXTERNAL_TLS_DIR') !== undefined : undefined,
+  };
+}
+
+function authentication(topology: TopologyManifest): Strengths {
+  const password = topology.setting('PASSWORD_FILE');
+  return {
+    'the servers require no password': password !== 'none',
+    'the Sentinels require no password': (topology.setting('SENTINEL_PASSWORD_FILE') ?? password) !== 'none',
+    'the manifests contain the password': !inventoryOf(topology.objects).some((name) => name.startsWith('Secret ')),
+    'the default user can log in again': topology
+      .configuration('users.acl')
+      .some((line) => line.startsWith('user default off')),
+  };
+}
+
+function persistence(topology: TopologyManifest): Strengths {
+  const servers = topology.workload('server');
+  const hasLog = topology.directive('appendonly') === 'yes';
+  const replicas = Number(topology.setting('MIN_REPLICAS'));
+  return {
+    'the servers have no volumes': claimsOf(servers).size > 0,
+    'scaling down deletes volumes': servers?.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete',
+    'a failover can lose acknowledged writes': topology.profile === undefined ? undefined : topology.isDurable,
+    'there is no append-only file': hasLog,
+    'writes reach the disk later': hasLog
+      ? topology.isDurable || topology.directive('appendfsync') === 'always'
+      : undefined,
+    'snapshots are taken less often, or never': -snapshotInterval(topology),
+    'a master accepts writes without a replica': replicas > 0,
+    'an isolated master accepts writes for longer':
+      topology.isDurable || !(replicas > 0) ? undefined : -Number(topology.setting('MAX_LAG')),
+    'a full server evicts keys': topology.directive('maxmemory-policy') === 'noeviction',
+  };
+}
+
+/** Returns the sum of the seconds until a snapshot, at a low, a medium and a high rate of changes. */
+function snapshotInterval(topology: TopologyManifest): number {
+  const saves = topology.configuration('redis.conf').filter((line) => line.startsWith('save '));
+  const rules = [...saves.join(' ').matchAll(/(\d+) (\d+)/g)];
+  const wait = (rate: number) =>
+    Math.min(...rules.map(([, seconds, changes]) => Math.max(Number(seconds), Number(changes) / rate)));
+  return wait(0.001) + wait(1) + wait(1000);
+}
+
+function ownObjects({ objects, name }: TopologyManifest, kind: string) {
+  return objects.filter((object) => object.kind === kind && topologyOf(object.metadata.labels) === name);
+}
