@@ -8,7 +8,6 @@ import { describeValue, isMapping } from '../constructs/schema/value-kind.js';
 import { type NamedProps, topologyKeys } from '../constructs/topology/props.js';
 import { Topology, type TopologySettings } from '../constructs/topology/settings.js';
 import { TopologyDocument } from './document.js';
-import { FOREIGN_KEYS } from './foreign-keys.js';
 import { type FilePosition, formatLocation, type Problem, sortProblems, TopologyFileError } from './problem.js';
 
 /**
@@ -93,6 +92,8 @@ function readSome(chunk: Buffer): number {
   }
 }
 
+const USE_CONVERT = "If these are a Helm chart's values or an operator's resources, run 'cdkrs convert' on them.";
+
 const TYPESCRIPT_REFUSAL =
   'this command reads YAML topologies only. For a TypeScript chart, run its cdk8s app instead. Commands such as client and validate accept its output folder.';
 
@@ -169,13 +170,16 @@ export function parseTopology(file: string, text: string, { named = true } = {})
   const document = new LayeredTopology(file, text);
   const context = ReadContext.ofFile({
     typed: (path) => document.typed(path),
-    foreign: FOREIGN_KEYS.advice,
     elsewhere: misplacedKeyHint,
-    foreignAnywhere: FOREIGN_KEYS.adviceAnywhere,
   });
   // Invalid values are left out, so the remaining props can still be validated, and all errors are reported in one run.
   const parsed = topologyKeys.read(document.values, context) ?? {};
-  const problems = context.errors.map(({ path, isInKey, message }): Problem => {
+  const unknown = context.errors.find(({ message }) =>
+    /^is unknown here\. (The valid|It belongs at '[^']*'\.$)/.test(message),
+  );
+  const problems = context.errors.map((error): Problem => {
+    const { path, isInKey } = error;
+    const message = error === unknown ? `${error.message} ${USE_CONVERT}` : error.message;
     return { ...document.locationOf(isInKey ? 'key' : 'value', path), message: `'${path.join('.')}' ${message}` };
   });
   if (!named && document.values.name === undefined) {

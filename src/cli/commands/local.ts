@@ -25,7 +25,7 @@ export const initCommand = new Subcommand('init', {
 
 export const convertCommand = new Subcommand('convert', {
   summary: "Converts Helm values or an operator's resources to a topology file",
-  usage: 'FILE|- [-o FILE] [--from CHART]',
+  usage: 'FILE|- [-o FILE] [--from CHART] [--section KEY]',
   notes: [
     "Reads the values of Bitnami's Redis and Valkey charts, the official Valkey chart and redis-ha. The values may be nested under a parent chart's key, or in a HelmRelease or Application. Also reads the custom resources of the Spotahome and Opstree operators.",
     'A report on standard error lists the keys that were not converted, with the reason and what to do. It also lists the changes that applications need. Plain-text passwords are never copied.',
@@ -42,6 +42,7 @@ export const convertCommand = new Subcommand('convert', {
       SOURCE_FORMAT_IDS,
     ),
   )
+  .option('--section <KEY>', "the key with the chart's values, or . for the top level, if it cannot be detected")
   .option('--force', 'overwrite the file if it exists');
 
 export const validateCommand = clusterCommand('validate', {
@@ -94,8 +95,8 @@ export const diffCommand = clusterCommand('diff', {
   summary: 'Shows what a change will do, before it is applied',
   usage: '[[OLD] NEW] [--cluster] [-n NAMESPACE] [--context CONTEXT] [--format text|markdown]',
   notes: [
-    'Gives one forecast for the whole change: which pods are replaced, in which order, and whether writes are safe. It then lists the effects on clients, volumes, guarantees and cost. If Kubernetes would reject a change, it shows what to do instead. With --cluster, it compares every object of the topology, and reports objects of other applications that an apply would overwrite.',
-    'With --cluster, the command needs permission to get each kind in the manifests, and the Secrets that the topology generates. It exits with 2 if it cannot read one. If you may create pods, it also tries them in a server-side dry run.',
+    'Gives one forecast for the whole change: which pods are replaced, in which order, and whether writes are safe. It then lists the effects on clients, volumes, guarantees and cost, and the objects that are removed. A change that weakens backups, TLS, authentication, persistence or a NetworkPolicy is dangerous. If Kubernetes would reject a change, it shows what to do instead. With --cluster, it compares every object of the topology, and reports objects of other applications that an apply would overwrite.',
+    'With --cluster, the command needs permission to list CronJobs, and to get each kind in the manifests and the Secrets that the topology generates. It exits with 2 if it cannot read one. If you may create pods, it also tries them in a server-side dry run.',
     'OLD and NEW are topology files, names of topologies in charts/, or manifests. Pass manifests as a file, a folder, or - for standard input. Without OLD, NEW is compared with the last output of synth in dist/, or with the running topology (--cluster, -n or --context). Without arguments, all topologies in charts/ are compared.',
     'NEW may be a subfolder of charts/, such as charts/staging. A change that four or more topologies share is shown once; --json lists every topology.',
   ],

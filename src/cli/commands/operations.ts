@@ -76,7 +76,7 @@ export const cliCommand = topologyCommand('cli', {
   usage: 'FILE|NAME [--pod POD] [--sentinel] [--user USER] [-n NAMESPACE] [-- COMMAND…]',
   notes: [
     "Runs redis-cli or valkey-cli inside the pod, with the pod's TLS certificate, if any. The password stays in the pod and appears on no command line. Everything after -- is passed to redis-cli. Without COMMAND, the session is interactive or reads commands from standard input.",
-    'Uses your kubectl (or KUBECTL) and needs permission to list pods and statefulsets, and to create pods/exec. The exit status is 1 if COMMAND returns an error.',
+    'Uses your kubectl (or KUBECTL) and needs permission to list pods and statefulsets, and to create pods/exec. The exit status is 1 if COMMAND returns an error. To change the master, use switchover.',
   ],
   examples: [
     { command: 'cli production', meaning: 'an interactive session on the master' },

@@ -7,6 +7,7 @@ import { clientLabels, objectNames } from '../../contract/names.js';
 import { listed } from '../shared/phrases.js';
 import { escapeControls, wrapped } from '../shared/terminal.js';
 import { type KeyPath, TopologyDraft } from './draft.js';
+import { keepProtections } from './protections.js';
 import { shape } from './shape.js';
 import { fullnameOf, type SourceFile, sourceOf } from './source.js';
 import { type SentinelLogin, type ServiceTarget, walk } from './source-format.js';
@@ -59,12 +60,11 @@ export interface Conversion {
  * topology, and every key of the input file is either converted or listed in `notTaken` with a reason.
  *
  * @param name the name of the topology
- * @param from the ID of the source format @default - detected from the text
- * @throws if the text is not YAML or its format cannot be detected
+ * @throws if the text is not YAML or its format or section cannot be detected
  */
-export function convert(text: string, name: string, from?: string): Conversion {
+export function convert(text: string, name: string, from?: string, section?: string): Conversion {
   const warnings: string[] = [];
-  const source = sourceOf(text, warnings, from);
+  const source = sourceOf(text, warnings, { from, section });
   const old = fullnameOf(source);
   const draft = new TopologyDraft();
   // This profile accepts every layout, so no setting is dropped because of the profile. See `chooseProfile()`.
@@ -73,6 +73,7 @@ export function convert(text: string, name: string, from?: string): Conversion {
   const leaves = walk(source.values, source.format, draft);
   const plain = draft.get('$plainPassword');
   source.format.prepare(draft);
+  keepProtections(draft, source);
   const hasPassword = draft.get('$auth') !== 'none' && !draft.get('$noPassword');
   const sentinelLogin = sentinelLoginOf(source, old, draft);
   shape(draft, source.format);
@@ -87,7 +88,12 @@ export function convert(text: string, name: string, from?: string): Conversion {
   const conversion = {
     from: source.format.title,
     topology: draft.topology(),
-    differences: [...source.format.differences(draft, settings), DATA_COMMANDS_ONLY, ...network(draft, settings, name)],
+    differences: [
+      ...draft.notes,
+      ...source.format.differences(draft, settings),
+      DATA_COMMANDS_ONLY,
+      ...(settings.network.isClosed ? [`only pods with the label ${clientLabel(name)} may connect`] : []),
+    ],
     taken: Object.fromEntries([...draft.taken].map(([key, place]) => [inFile(source, key), place])),
     notTaken: grouped(draft.notTaken, leaves, source),
     secret: hasPassword && !isNamed ? secretCommands(source, old, name, settings) : [],
@@ -105,18 +111,6 @@ function clientLabel(name: string): string {
   return Object.entries(clientLabels(name))
     .map(([key, value]) => `${key}: "${value}"`)
     .join();
-}
-
-/** Describes how the topology's NetworkPolicy affects clients and Prometheus. */
-function network(draft: TopologyDraft, { metrics }: TopologySettings, name: string): string[] {
-  return [
-    `only pods with the label ${clientLabel(name)} may connect`,
-    ...(metrics.monitor && !draft.isSet('network.metrics.namespaces')
-      ? [
-          'the NetworkPolicy blocks Prometheus until you list its namespace: `network: { metrics: { namespaces: [monitoring] } }`',
-        ]
-      : []),
-  ];
 }
 
 /**
@@ -267,8 +261,9 @@ function finalize(draft: TopologyDraft, name: string): TopologySettings {
       if (keyPath === undefined) continue;
       draft.drop(keyPath, `not valid in a topology: ${message}`);
       // Keep a feature enabled if its last setting was dropped.
-      const feature = FEATURE_KEYS.find((one) => keyPath.startsWith(`${one}.`));
-      if (feature !== undefined && !draft.paths.some((one) => one.startsWith(feature))) draft.setDefault(feature, true);
+      const [feature, value] = Object.entries(FEATURES).find(([one]) => keyPath.startsWith(`${one}.`)) ?? [];
+      if (feature !== undefined && !draft.paths.some((one) => one.startsWith(feature)))
+        draft.setDefault(feature, value);
     }
   }
   throw new Error('The values could not be converted to a valid topology. This is a bug in the converter.');
@@ -294,8 +289,8 @@ function chooseProfile(draft: TopologyDraft, name: string, withAsync: TopologySe
   return withAsync;
 }
 
-/** The topology keys that accept either `true` or an object of settings. */
-const FEATURE_KEYS = ['access.master', 'access.read', 'metrics.rules'];
+/** The topology keys that turn a feature on, each with its value without settings. */
+const FEATURES = { 'access.master': true, 'access.read': true, 'metrics.rules': true, 'tls.secret': {} };
 
 interface Validation {
   readonly settings?: TopologySettings;

@@ -23,6 +23,8 @@ export class TopologyDraft {
   readonly notTaken = new Map<string, string>();
   /** Comments for the topology file, by top-level key. */
   readonly comments = new Map<string, string>();
+  /** Differences from the source that result from the conversion itself. */
+  readonly notes: string[] = [];
   private readonly convertedWithoutValue = new Map<string, KeyPath>();
 
   /** Maps each converted key of the input file to the topology key that it set, or to `''` if it has no equivalent. */

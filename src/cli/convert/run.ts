@@ -18,13 +18,13 @@ const DEFAULT_NAME = 'cache';
  */
 export function run(
   file: string,
-  { output: outputArgument, from, force, json }: OptionsOf<typeof convertCommand>,
+  { output: outputArgument, from, section, force, json }: OptionsOf<typeof convertCommand>,
 ): void {
   const output = outputArgument === undefined ? undefined : newFileOf(outputArgument);
   const name = output === undefined ? DEFAULT_NAME : basename(output, extname(output));
   // Reject an invalid topology name before converting.
   if (output !== undefined) parseTopology(output, 'profile: durable\n');
-  const conversion = converted(file, name, from);
+  const conversion = converted(file, name, from, section);
   const text = `${schemaLine(schemaPath(output ?? STDIN, packageDir()))}\n${conversion.text}`;
   // Validate the result so that an invalid file is never written.
   parseTopology(output ?? `${DEFAULT_NAME}.yaml`, text);
@@ -37,9 +37,9 @@ export function run(
   }
 }
 
-function converted(file: string, name: string, from?: string): Conversion {
+function converted(file: string, name: string, from?: string, section?: string): Conversion {
   try {
-    return convert(readTopologyText(file, MAX_FOREIGN_BYTES), name, from);
+    return convert(readTopologyText(file, MAX_FOREIGN_BYTES), name, from, section);
   } catch (error) {
     throw new Error(`${file}: ${(error as Error).message}`);
   }

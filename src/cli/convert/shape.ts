@@ -22,6 +22,7 @@ export function shape(draft: TopologyDraft, { secretKey }: SourceFormat): void {
   tls(draft);
   services(draft);
   plainText(draft);
+  network(draft);
   account(draft);
 }
 
@@ -261,12 +262,27 @@ function services(draft: TopologyDraft): void {
 /** Keeps a Service that the source exposes without TLS, which a topology must allow explicitly. */
 function plainText(draft: TopologyDraft): void {
   const hasTls = draft.paths.some((keyPath) => keyPath.startsWith('tls.'));
-  if (hasTls || !isExposed(draft.get('access.master.type'))) return;
+  if (hasTls || draft.get('auth') === 'none' || !isExposed(draft.get('access.master.type'))) return;
   draft.adjust(
     'allowPlainText',
     true,
     "As in the source, passwords and data leave the cluster unencrypted. Prefer 'tls'.",
   );
+}
+
+/** Lets the source's Prometheus and external clients pass the NetworkPolicy. */
+function network(draft: TopologyDraft): void {
+  const notes: string[] = [];
+  if (draft.paths.some((path) => path.startsWith('metrics.monitor')) && !draft.isSet('network.metrics.namespaces')) {
+    draft.setDefault('network.metrics.namespaces', ['monitoring']);
+    notes.push('Replace `monitoring` with the namespace of your Prometheus.');
+  }
+  // Without a password, the Service is reported as not converted instead.
+  if (isExposed(draft.get('access.master.type')) && draft.get('auth') !== 'none') {
+    draft.setDefault('network.clients', 'any');
+    notes.push("The exposed Service needs clients without a label. Prefer to list their addresses in 'from'.");
+  }
+  if (notes.length > 0) draft.comments.set('network', notes.join(' '));
 }
 
 /** Reuses the old installation's ServiceAccount, unless the chart created it and would delete it on uninstall. */

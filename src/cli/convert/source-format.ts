@@ -1,7 +1,6 @@
 import { nearest } from '../../constructs/schema/nearest.js';
 import { isMapping } from '../../constructs/schema/value-kind.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
-import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
 import type { SourceFormatId } from '../commands/source-formats.js';
 import type { TopologyDraft } from './draft.js';
 import { durationText, type RuleTable } from './rules.js';
@@ -109,7 +108,7 @@ export function downAfterDifference(draft: TopologyDraft, { downAfter }: Topolog
 }
 
 const UNKNOWN =
-  'unknown key; check what it does in the chart, and look for an equivalent with `cdk8s-redis-sentinel explain`';
+  'no equivalent is known; check what the key does in the chart, and look for a setting with `cdk8s-redis-sentinel explain`';
 
 const CHART_DEFAULT = "unchanged from the chart's default, so not converted; the topology's default applies";
 
@@ -193,8 +192,6 @@ function disabledReason(
 }
 
 function unknownKeyReason(path: readonly string[], { table }: SourceFormat): string {
-  const advice = FOREIGN_KEYS.advice(path) ?? FOREIGN_KEYS.adviceAnywhere(path);
-  if (advice !== undefined) return advice;
   const parent = path.slice(0, -1);
   const siblings = Object.keys(table).flatMap((key) => {
     const parts = key.split('.');

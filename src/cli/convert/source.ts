@@ -33,6 +33,18 @@ export interface SourceFile {
   readonly namespace?: string;
   /** The other objects and keys in the file, such as a parent chart's keys, each with the reason for skipping it. */
   readonly others: ReadonlyMap<string, string>;
+  /** Whether the format is only the most likely one, because neither a key nor the user has identified it. */
+  readonly isGuess?: boolean;
+  /** Whether a release takes more values from other files or objects. */
+  readonly isPartial?: boolean;
+}
+
+/** The user's answers to what cannot be detected. */
+export interface SourceOptions {
+  /** The ID of the source format. @default - detected */
+  readonly from?: string;
+  /** The dotted path of the section with the values, or `.` for the top level. @default - detected */
+  readonly section?: string;
 }
 
 /**
@@ -41,10 +53,10 @@ export interface SourceFile {
  * @throws if the text is not YAML, the format is unknown or ambiguous, or the file describes a Redis Cluster or several
  *   installations
  */
-export function sourceOf(text: string, warnings: string[], from?: string): SourceFile {
+export function sourceOf(text: string, warnings: string[], options: SourceOptions = {}): SourceFile {
   const objects = parseDocuments(text, warnings).filter(isMapping);
   const items = objects.flatMap((one) => (Array.isArray(one.items) && one.kind ? one.items.filter(isMapping) : [one]));
-  const source = fromOperator(items) ?? fromRelease(items, warnings, from) ?? fromValues(items, from);
+  const source = fromOperator(items) ?? fromRelease(items, warnings, options) ?? fromValues(items, options);
   return { ...source, release: validName(source.release), sentinels: validName(source.sentinels) };
 }
 
@@ -115,7 +127,11 @@ function withConfigMap(object: Values, objects: readonly Values[]): Values {
 }
 
 /** Extracts the values from a Flux HelmRelease or an Argo CD Application. Returns undefined if the file has neither. */
-function fromRelease(objects: readonly Values[], warnings: string[], from?: string): SourceFile | undefined {
+function fromRelease(
+  objects: readonly Values[],
+  warnings: string[],
+  { from, section }: SourceOptions,
+): SourceFile | undefined {
   const releases = objects.filter(({ kind }) => kind === 'HelmRelease' || kind === 'Application');
   const [release] = releases;
   if (!release) return undefined;
@@ -124,7 +140,7 @@ function fromRelease(objects: readonly Values[], warnings: string[], from?: stri
   const values = valuesIn(spec, warnings);
   if (!values) throw new Error(`${nameOf(release)} has no inline values. Pass the file that contains the values.`);
   const likely = from ?? idOfChart(spec, values);
-  const source = fromValues([values], isFromBitnami(spec) ? likely : from, likely);
+  const source = fromValues([values], { from: isFromBitnami(spec) ? likely : from, section }, likely);
   const others = new Map(source.others);
   others.set(nameOf(release), 'this object installs the old chart; delete it after the migration');
   for (const other of objects)
@@ -135,6 +151,9 @@ function fromRelease(objects: readonly Values[], warnings: string[], from?: stri
   return {
     ...source,
     release: releaseName,
+    isPartial: /"(valuesFrom|valuesFiles|valueFiles|parameters)":\[[^\]]/.test(
+      JSON.stringify({ ...spec, values: undefined }),
+    ),
     namespace: release.kind === 'HelmRelease' ? namespace : undefined,
     others,
   };
@@ -173,29 +192,56 @@ function valuesIn(spec: Values, warnings: string[]): Values | undefined {
   return undefined;
 }
 
-type Candidate = Pick<SourceFile, 'format' | 'values' | 'below'> & { readonly score: number };
+type Section = Pick<SourceFile, 'values' | 'below'>;
+type Candidate = Section & { readonly format: SourceFormat; readonly score: number };
 
-/**
- * @param from the format, if it is certain
- * @param likely the format that a release's chart name suggests. Many publishers have a chart named `redis` or `valkey`.
- */
-function fromValues(objects: readonly Values[], from?: string, likely = from): SourceFile {
+/** @param likely the format that a release's chart name suggests. Many publishers have a chart named `redis` or `valkey`. */
+function fromValues(objects: readonly Values[], { from, section }: SourceOptions, likely = from): SourceFile {
   const [top = {}] = objects;
   if (objects.length > 1) throw new Error('The file contains several YAML documents. Pass only the values.');
   const formats = likely === undefined ? SOURCE_FORMATS : SOURCE_FORMATS.filter(({ id }) => id === likely);
-  const similar = [...candidatesAt(top, '', formats), ...nested(top, formats)]
+  const sections = section === undefined ? sectionsOf(top) : [sectionAt(top, section)];
+  const similar = sections
+    .flatMap((one) => candidatesAt(one, top, formats))
     .filter(({ score }) => score >= 1 || likely !== undefined)
     .sort((a, b) => b.score - a.score);
   const [best, second] = similar.filter((one) => from !== undefined || foreignKeysIn(one).length === 0);
   if (!best || (best.score === second?.score && best.format !== second.format && best.below === second.below)) {
     throw undetectedError(similar);
   }
+  const rivals = sections.filter((one) => isRival(one, best, top));
+  if (rivals.length > 0) {
+    const choices = [best, ...rivals].map(({ below }) => (below === '' ? '. (the top level)' : below));
+    throw new Error(
+      `Cannot detect which section has the values of Redis. Use --section with one of: ${choices.join(', ')}`,
+    );
+  }
   const others = new Map<string, string>();
   if (best.below !== '') {
     for (const key of keysOutside(top, best.below))
       others.set(key, 'this key belongs to the parent chart, not to Redis');
   }
-  return { ...best, others };
+  return { ...best, others, isGuess: from === undefined && !isIdentified(best) && likely !== REDIS_HA.id };
+}
+
+/** Whether another section could hold the values instead of the best candidate's. */
+function isRival(section: Section, best: Candidate, top: Values): boolean {
+  if (section.below === best.below || best.format === ARGO_CD) return false;
+  const candidates = candidatesAt(section, top, SOURCE_FORMATS).filter(({ score }) => score >= 1);
+  if (section.below === '') return candidates.some(isIdentified);
+  // A section called `redis` beside a chart's own keys suggests that these keys are a parent chart's.
+  return candidates.length > 0 || (best.below === '' && !hasSection(best.format, section.below));
+}
+
+/** Whether a chart has such a section of its own, as redis-ha has `redis`. */
+function hasSection({ table }: SourceFormat, below: string): boolean {
+  return Object.keys(table).some((key) => `${key}.`.startsWith(`${below}.`));
+}
+
+/** Whether the values have a key, or are in a section, that only the candidate's chart has. */
+function isIdentified({ format, values, below }: Candidate): boolean {
+  const isDistinctive = (key: string) => !WIDESPREAD_KEYS.includes(key) && has(values, key.split('.'));
+  return format.signatureKeys.some(isDistinctive) || (format.chart === 'redis-ha' && below.includes('redis-ha'));
 }
 
 /** The signature keys that the charts of other publishers have too, such as those of CloudPirates and groundhog2k. */
@@ -209,12 +255,12 @@ const WIDESPREAD_KEYS = [
  * Returns the keys which suggest that a candidate's values are for another chart. Returns none if a key or the image
  * identifies the candidate's chart, because a table does not list every key of its chart.
  */
-function foreignKeysIn({ format, values, below }: Candidate): string[] {
-  const { table, signatureKeys, offByDefault, ignoredKeys = [], ownImages } = format;
-  const isIdentified = signatureKeys.some((key) => !WIDESPREAD_KEYS.includes(key) && has(values, key.split('.')));
+function foreignKeysIn(candidate: Candidate): string[] {
+  const { format, values } = candidate;
+  const { table, offByDefault, ignoredKeys = [], ownImages } = format;
   const repository = isMapping(values.image) ? values.image.repository : undefined;
   const hasOwnImage = typeof repository === 'string' ? ownImages?.test(repository) : undefined;
-  if (isIdentified || hasOwnImage || (format.chart === 'redis-ha' && below.includes('redis-ha'))) return [];
+  if (isIdentified(candidate) || hasOwnImage) return [];
   // A parent chart can set `enabled` and `global` for any chart.
   const known = ['enabled', 'global', ...Object.keys(table), ...offByDefault].map((key) => key.replace(/\..*/, ''));
   return [
@@ -239,17 +285,25 @@ function undetectedError(similar: readonly Candidate[]): Error {
   );
 }
 
-/** Finds the values of a subchart, under a first- or second-level key whose name contains `redis` or `valkey`. */
-function nested(top: Values, formats: readonly SourceFormat[], above = ''): Candidate[] {
-  return Object.entries(top).flatMap(([key, values]) => {
-    if (!isMapping(values)) return [];
-    const below = `${above}${key}`;
-    if (!/redis|valkey/i.test(key)) return above === '' ? nested(values, formats, `${key}.`) : [];
-    const isArgoCd = key === 'redis-ha' && ARGO_KEYS.some((one) => one in top);
-    if (isArgoCd && formats.includes(ARGO_CD)) return [{ format: ARGO_CD, values, below, score: 100 }];
-    const bonus = (format: SourceFormat) => (key.includes('redis-ha') && format === REDIS_HA ? 3 : 0);
-    return candidatesAt(values, below, formats).map((one) => ({ ...one, score: one.score + bonus(one.format) }));
-  });
+/** Returns the top level, and each enabled first- or second-level section whose name contains `redis` or `valkey`. */
+function sectionsOf(top: Values): Section[] {
+  const below = (values: Values, above: string): Section[] =>
+    Object.entries(values).flatMap(([key, inner]) => {
+      if (!isMapping(inner) || Object.keys(inner).length === 0) return [];
+      if (/redis|valkey/i.test(key)) return [{ values: inner, below: `${above}${key}` }];
+      return above === '' ? below(inner, `${key}.`) : [];
+    });
+  const nested = below(top, '');
+  const enabled = nested.filter(({ values }) => values.enabled !== false);
+  return [{ values: top, below: '' }, ...(enabled.length > 0 ? enabled : nested)];
+}
+
+function sectionAt(top: Values, section: string): Section {
+  const path = section === '.' ? [] : section.split('.');
+  const values = has(top, path) && path.reduce<unknown>((inner, key) => (inner as Values)[key], top);
+  if (!isMapping(values))
+    throw new Error(`The values have no section '${section}'. Pass its dotted path to --section.`);
+  return { values, below: path.join('.') };
 }
 
 /** Top-level keys that identify the values of Argo CD's chart. */
@@ -257,21 +311,23 @@ const ARGO_KEYS = ['server', 'repoServer', 'controller', 'configs', 'application
 
 /** Returns the keys of a parent chart's values that do not belong to the subchart. `below` is the subchart's path. */
 function keysOutside(top: Values, below: string): string[] {
-  const [first = '', second] = below.split('.');
-  const inside = second === undefined ? [] : Object.keys(top[first] as Values).filter((key) => key !== second);
+  const [first = '', ...rest] = below.split('.');
+  const inside = rest.length === 0 ? [] : keysOutside(top[first] as Values, rest.join('.'));
   return [...inside.map((key) => `${first}.${key}`), ...Object.keys(top).filter((key) => key !== first)];
 }
 
-/** Keys that occur in the charts of other databases. Format detection skips values that contain any of these keys. */
+/** Keys that occur in the charts of other databases, and in parent charts. A top level with one is not Redis'. */
 const OTHER_DATABASE_KEYS = ['auth.database', 'auth.username', 'auth.rootPassword', 'secondary', 'readReplicas'];
 
-function candidatesAt(values: Values, below: string, formats: readonly SourceFormat[]): Candidate[] {
-  if (OTHER_DATABASE_KEYS.some((mark) => has(values, mark.split('.')))) return [];
+function candidatesAt(section: Section, top: Values, formats: readonly SourceFormat[]): Candidate[] {
+  const { values, below } = section;
+  if (below === '' && OTHER_DATABASE_KEYS.some((mark) => has(values, mark.split('.')))) return [];
+  const isArgoCd = below === 'redis-ha' && ARGO_KEYS.some((one) => one in top);
+  if (isArgoCd && formats.includes(ARGO_CD)) return [{ ...section, format: ARGO_CD, score: 100 }];
   return formats.map((format) => ({
+    ...section,
     format,
-    values,
-    below,
-    score: signatureKeysIn(values, format) + bonusScore(values, format),
+    score: signatureKeysIn(values, format) + bonusScore(section, format),
   }));
 }
 
@@ -280,17 +336,18 @@ function signatureKeysIn(values: Values, { signatureKeys }: SourceFormat): numbe
 }
 
 /**
- * Returns extra points for a format's detection score, based on the image name and a few distinctive keys. Counting the
+ * Returns extra points for a format's detection score, based on the names of the section and the image, and a few distinctive keys. Counting the
  * format's `signatureKeys` is not enough, because Bitnami's two charts and the official Valkey chart share many keys.
  */
-function bonusScore(values: Values, format: SourceFormat): number {
+function bonusScore({ values, below }: Section, format: SourceFormat): number {
+  if (below.includes('redis-ha') && format === REDIS_HA) return 3;
   const isOfficialValkey = ['replica.enabled', 'auth.aclUsers'].some((key) => has(values, key.split('.')));
   if (isOfficialValkey && !has(values, ['architecture'])) return format === VALKEY ? 10 : 0;
   const repository = isMapping(values.image) ? String(values.image.repository) : '';
   if (/(^|\/)valkey\/valkey$/.test(repository) && format === VALKEY) return 2.5;
   if (/valkey/.test(repository)) return format === BITNAMI_VALKEY ? 2 : 0;
   if (/bitnami/.test(repository)) return format === BITNAMI_REDIS ? 2 : 0;
-  return format === BITNAMI_REDIS ? 0.5 : 0;
+  return format === (/valkey/i.test(below) ? BITNAMI_VALKEY : BITNAMI_REDIS) ? 0.5 : 0;
 }
 
 function has(value: unknown, [key, ...rest]: readonly string[]): boolean {

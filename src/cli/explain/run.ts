@@ -3,7 +3,6 @@ import { nearest } from '../../constructs/schema/nearest.js';
 import type { JsonSchema, ValueKind } from '../../constructs/schema/value-kind.js';
 import { GROUPS, topologyKeys } from '../../constructs/topology/props.js';
 import { alignColumns } from '../../contract/table.js';
-import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
 import { keyDocs } from '../../topology-file/key-docs.js';
 import type { explainCommand } from '../commands/local.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
@@ -102,8 +101,6 @@ function unknownKeyError(
   path: readonly string[],
 ): UsageError {
   const dottedPath = [...above, name].join('.');
-  const foreign = FOREIGN_KEYS.advice([...above, name]);
-  if (foreign !== undefined) return new UsageError(`'${dottedPath}' is unknown here: ${foreign}`);
   const near = nearest(name, known);
   // The key may be in the wrong section, so search the others. Skip the search if the given parent takes no nested
   // keys.
@@ -113,7 +110,7 @@ function unknownKeyError(
   if (suggestion) return new UsageError(`'${dottedPath}' is unknown; did you mean '${suggestion}'?`);
   return new UsageError(
     known.length > 0
-      ? `'${dottedPath}' is unknown. Valid keys: ${known.join(', ')}`
+      ? `'${dottedPath}' is unknown. Valid keys: ${known.join(', ')}. For the values of a Helm chart, run convert.`
       : `'${above.join('.')}' has no nested keys, got '${name}'`,
   );
 }

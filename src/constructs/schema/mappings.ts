@@ -105,12 +105,9 @@ function keysOfEmptyMappings(
 
 /** Records the error for an unknown key, with the best available hint. */
 export function reportUnknown(at: ReadContext, key: string, known: readonly string[]): void {
-  const missingSpaceHint = withSpace(key);
-  const exact = missingSpaceHint ?? at.hint('foreign');
-  const suggestion = exact === undefined ? nearest(key, known) : undefined;
-  const foreign =
-    exact ?? (suggestion === undefined ? (at.hint('elsewhere') ?? at.hint('foreignAnywhere')) : undefined);
-  if (foreign !== undefined) at.unknown(`is unknown here. ${foreign}`);
+  const suggestion = nearest(key, known);
+  const hint = withSpace(key) ?? (suggestion === undefined ? at.hint('elsewhere') : undefined);
+  if (hint !== undefined) at.unknown(`is unknown here. ${hint}`);
   else if (suggestion) at.unknown(`is unknown here; did you mean '${suggestion}'?`);
   else at.unknown(`is unknown here. The valid keys are ${known.join(', ')}.`);
 }
@@ -196,11 +193,10 @@ export function alternatives<W extends object, B extends object, T>(
     const keys = isMapping(input) ? Object.keys(input) : [];
     const chosen = keys.filter((key) => Object.hasOwn(each, key));
     const name = chosen[0];
-    const foreign = name === undefined ? keys.filter((key) => at.at(key).hint('foreign') !== undefined) : [];
-    if (foreign.length > 0) {
-      for (const key of foreign) reportUnknown(at.at(key), key, names);
-      return undefined;
-    }
+    const unknown = name === undefined ? keys.filter((key) => !Object.hasOwn(nested, key) && !nearest(key, names)) : [];
+    for (const key of unknown)
+      at.at(key).unknown(`is unknown here. The valid keys are ${[...names, ...Object.keys(nested)].join(', ')}.`);
+    if (unknown.length > 0) return undefined;
     if (!isMapping(input) || name === undefined || chosen.length > 1) {
       const typed = typeof input === 'string' ? input : keys.join();
       const suggestion = chosen.length > 0 ? undefined : nearest(typed, names);

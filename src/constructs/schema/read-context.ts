@@ -16,12 +16,8 @@ export interface HintSources {
    * @default - the original text is unknown
    */
   typed?(path: Path): string | undefined;
-  /** Returns a hint if the unknown key at `path` is a setting of another Redis Helm chart or operator. */
-  foreign?(path: Path): string | undefined;
   /** Returns advice for the error message, if the unknown key at `path` is valid elsewhere in a topology file. */
   elsewhere?(path: Path): string | undefined;
-  /** Returns a hint like `foreign`, but matches only the key's name instead of its whole path. */
-  foreignAnywhere?(path: Path): string | undefined;
 }
 
 /** A position in the input that is being read. All positions add their errors to one shared list. */

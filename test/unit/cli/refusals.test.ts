@@ -110,7 +110,7 @@ test.each<[string[], RegExp]>([
     ['explain', 'persistence.appendonly'],
     /^'persistence\.appendonly' is unknown; did you mean 'persistence\.appendOnly'\?\n/,
   ],
-  [['explain', 'replicas'], /^'replicas' is unknown here: Use 'servers', which includes the master\.\n/],
+  [['explain', 'replicas'], /^'replicas' is unknown/],
   [
     ['explain', 'persistence.snapshots.size'],
     /^'persistence\.snapshots\.size' is unknown; did you mean 'persistence\.size'\?/,

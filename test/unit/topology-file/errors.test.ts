@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { FOREIGN_KEYS } from '../../../src/topology-file/foreign-keys.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { WRONG } from './wrong.js';
 
@@ -36,7 +35,7 @@ test.each([
   ['profile: durabel', "1:10: 'profile' must be durable, async or cache, got 'durabel'; did you mean durable?"],
   ['engine: memcached', "1:9: 'engine' must be redis, valkey, { redis: … } or { valkey: … }, got 'memcached'"],
   ['engine: { image: x }', "1:9: 'engine' must be redis, valkey, { redis: … } or { valkey: … }, got keys (image)"],
-  ['engine: { redis: "8.2.2", tag: x }', "1:27: 'engine.tag' is unknown here. Use 'engine: { redis: "],
+  ['engine: { redis: "8.2.2", tag: x }', "1:27: 'engine.tag' is unknown here. The valid keys are"],
   ['sentinels: 3', "1:12: 'sentinels' must be with-servers or { separate: … }, got 3"],
   ['sentinels: separate', "1:12: 'sentinels' must be with-servers or { separate: … }, got 'separate'"],
   ['sentinels: { separate: {} }', "1:24: 'sentinels.separate.count' is required. Add it, as in separate: { count: 3 }"],
@@ -136,19 +135,15 @@ test.each(WRONG.map(({ topology, message: says }) => [topology, says]))(
   },
 );
 
-test('every known key of another chart is rejected with its hint', () => {
-  for (const [key, answer] of FOREIGN_KEYS.all) {
-    const path = key.split('.');
-    const text = path.reduceRight((inner, name) => `{ ${name}: ${inner} }`, '1');
-    const problems = faults(text).join('\n');
-    // If the top-level key is unknown too, its hint is shown instead.
-    const answers = [answer, FOREIGN_KEYS.advice(path.slice(0, 1))].filter((one) => one !== undefined);
+test.each(['replicaCount: 3\narchitecture: replication', 'auth: { enabled: true }', 'persistence: { enabled: true }'])(
+  'the values of a Helm chart, such as %j, get one pointer to convert',
+  (text) =>
     expect(
-      answers.some((one) => problems.includes(one)),
-      `${key}: ${problems}`,
-    ).toBe(true);
-  }
-});
+      faults(text)
+        .join()
+        .match(/cdkrs convert/g),
+    ).toHaveLength(1),
+);
 
 test('supports YAML merge keys', () => {
   const text = 'resources: { sentinel: &small { cpu: 10m, memory: 64Mi }, agent: { <<: *small, memory: 96Mi } }\n';

@@ -1,4 +1,4 @@
-import { REDIS_VERSION, VALKEY_VERSION } from '../../../src/contract/versions/images.js';
+import { VALKEY_VERSION } from '../../../src/contract/versions/images.js';
 
 /** An invalid topology file and its expected error. */
 export interface Wrong {
@@ -17,64 +17,58 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'replicaCount: 3',
     by: 'keys',
-    message: "1:1: 'replicaCount' is unknown here. Use 'servers', which includes the master.",
+    message: "1:1: 'replicaCount' is unknown here",
   },
   {
     topology: 'replica: { replicaCount: 3 }',
     by: 'keys',
-    message:
-      "1:1: 'replica' is unknown here. Use 'servers', 'memory' and 'resources.redis'. They apply to all servers, because any server can become the master.",
+    message: "1:1: 'replica' is unknown here",
   },
   {
     topology: 'master: { persistence: { size: 8Gi } }',
     by: 'keys',
-    message:
-      "1:1: 'master' is unknown here. Use 'servers', 'memory' and 'resources.redis', which apply to all servers. For a Service that routes to the master, use 'access.master'.",
+    message: "1:1: 'master' is unknown here",
   },
-  { topology: 'masterSet: mymaster', by: 'keys', message: "1:1: 'masterSet' is unknown here. Use 'masterName'." },
+  { topology: 'masterSet: mymaster', by: 'keys', message: "1:1: 'masterSet' is unknown here" },
   {
     topology: 'sentinel: { quorum: 2 }',
     by: 'keys',
-    message: "1:1: 'sentinel' is unknown here. Use 'sentinels', 'quorum', 'failover' and 'resources.sentinel'.",
+    message: "1:1: 'sentinel' is unknown here",
   },
   {
     topology: 'existingSecret: redis',
     by: 'keys',
-    message: "1:1: 'existingSecret' is unknown here. Use 'auth: { secret: { name: … } }'.",
+    message: "1:1: 'existingSecret' is unknown here",
   },
   {
     topology: 'auth: { existingSecret: redis }',
     by: 'keys',
-    message: "1:9: 'auth.existingSecret' is unknown here. Use 'auth: { secret: { name: … } }'.",
+    message: "1:9: 'auth.existingSecret' is unknown here",
   },
   {
     topology: 'auth: { enabled: false }',
     by: 'keys',
-    message:
-      "1:9: 'auth.enabled' is unknown here. Use 'auth: none' to disable the password, which is required by default.",
+    message: "1:9: 'auth.enabled' is unknown here",
   },
   {
     topology: 'auth: { sentinel: false }',
     by: 'keys',
-    message:
-      "1:9: 'auth.sentinel' is unknown here. Use 'auth: { …, sentinels: none }' for Sentinels without a password.",
+    message: "1:9: 'auth.sentinel' is unknown here",
   },
   {
     topology: 'auth: { password: x }',
     by: 'keys',
-    message:
-      "1:9: 'auth.password' is unknown here. Use a Secret with 'auth: { secret: { name: … } }', or 'auth: { literal: … }' for development.",
+    message: "1:9: 'auth.password' is unknown here",
   },
   {
     topology: 'global: { storageClass: fast }',
     by: 'keys',
-    message:
-      "1:1: 'global' is unknown here. Use 'registry', 'pod.imagePullSecrets', 'persistence.storageClass' and 'auth'.",
+    message: "1:1: 'global' is unknown here",
   },
   {
     topology: 'image: { tag: 8.2.2 }',
     by: 'keys',
-    message: `1:1: 'image' is unknown here. Use 'engine: { redis: "${REDIS_VERSION}", image: … }' or 'images: { redis: … }'.`,
+    message: "1:1: 'image' is unknown here",
   },
   {
     topology: 'persistence: { snapshots: { size: 8Gi } }',
@@ -85,104 +79,99 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'persistence: { appendOnly: { size: 8Gi } }',
     by: 'keys',
-    message: "1:30: 'persistence.appendOnly.size' is unknown here. Use 'persistence: { size: … }'.",
+    message: "1:30: 'persistence.appendOnly.size' is unknown here",
   },
   {
     topology: 'persistence: { enabled: false }',
     by: 'keys',
-    message: "1:16: 'persistence.enabled' is unknown here. Use 'persistence: none' to run without volumes.",
+    message: "1:16: 'persistence.enabled' is unknown here",
   },
   {
     topology: 'persistence: { claim: { storageClass: fast } }',
     by: 'keys',
-    message: "1:25: 'persistence.claim.storageClass' is unknown here. Use 'persistence: { storageClass: … }'.",
+    message: "1:25: 'persistence.claim.storageClass' is unknown here",
   },
   {
     topology: 'storageClassName: fast',
     by: 'keys',
-    message: "1:1: 'storageClassName' is unknown here. Use 'persistence: { storageClass: … }'.",
+    message: "1:1: 'storageClassName' is unknown here",
   },
   {
     topology: 'failover: { downAfterMilliseconds: 1000 }',
     by: 'keys',
-    message: "1:13: 'failover.downAfterMilliseconds' is unknown here. Use 'failover: { downAfter: 3s }'.",
+    message: "1:13: 'failover.downAfterMilliseconds' is unknown here",
   },
   {
     topology: 'failover: { quorum: 2 }',
     by: 'keys',
-    message: "1:13: 'failover.quorum' is unknown here. Use 'quorum'.",
+    message: "1:13: 'failover.quorum' is unknown here",
   },
   {
     topology: 'downAfterMilliseconds: 1000',
     by: 'keys',
-    message: "1:1: 'downAfterMilliseconds' is unknown here. Use 'failover: { downAfter: 3s }'.",
+    message: "1:1: 'downAfterMilliseconds' is unknown here",
   },
-  { topology: 'tolerations: []', by: 'keys', message: "1:1: 'tolerations' is unknown here. Use the keys under 'pod'." },
+  { topology: 'tolerations: []', by: 'keys', message: "1:1: 'tolerations' is unknown here" },
   {
     topology: 'nodeSelector: {}',
     by: 'keys',
-    message: "1:1: 'nodeSelector' is unknown here. Use the keys under 'pod'.",
+    message: "1:1: 'nodeSelector' is unknown here",
   },
   {
     topology: 'podAnnotations: {}',
     by: 'keys',
-    message: "1:1: 'podAnnotations' is unknown here. Use 'pod: { annotations: { … } }'.",
+    message: "1:1: 'podAnnotations' is unknown here",
   },
-  { topology: 'commonLabels: {}', by: 'keys', message: "1:1: 'commonLabels' is unknown here. Use 'labels'." },
+  { topology: 'commonLabels: {}', by: 'keys', message: "1:1: 'commonLabels' is unknown here" },
   {
     topology: 'affinity: {}',
     by: 'keys',
-    message:
-      "1:1: 'affinity' is unknown here. Use 'pod: { affinity: { nodeAffinity: { … } } }' for node affinity, and 'spread' for pod anti-affinity.",
+    message: "1:1: 'affinity' is unknown here",
   },
   {
     topology: 'pod: { affinity: { podAntiAffinity: {} } }',
     by: 'keys',
-    message: "1:20: 'pod.affinity.podAntiAffinity' is unknown here. Use 'spread'.",
+    message: "1:20: 'pod.affinity.podAntiAffinity' is unknown here",
   },
   {
     topology: 'pod: { terminationGracePeriodSeconds: 60 }',
     by: 'keys',
-    message: "1:8: 'pod.terminationGracePeriodSeconds' is unknown here. Use 'pod: { terminationGracePeriod: 60s }'.",
+    message: "1:8: 'pod.terminationGracePeriodSeconds' is unknown here",
   },
   {
     topology: 'podSecurityContext: { enabled: false }',
     by: 'keys',
-    message:
-      "1:1: 'podSecurityContext' is unknown here. Use 'pod: { securityContext: { runAsUser: 1000 } }' or 'pod: { securityContext: none }'.",
+    message: "1:1: 'podSecurityContext' is unknown here",
   },
   {
     topology: 'topologySpreadConstraints: []',
     by: 'keys',
-    message: "1:1: 'topologySpreadConstraints' is unknown here. Use 'spread'.",
+    message: "1:1: 'topologySpreadConstraints' is unknown here",
   },
   {
     topology: 'pdb: { create: true }',
     by: 'keys',
-    message:
-      "1:1: 'pdb' is unknown here. Remove it. A PodDisruptionBudget is always created, and allows one unavailable pod.",
+    message: "1:1: 'pdb' is unknown here",
   },
   {
     topology: 'rbac: { create: true }',
     by: 'keys',
-    message:
-      "1:1: 'rbac' is unknown here. Remove it. The pods do not use the Kubernetes API, so they need no permissions.",
+    message: "1:1: 'rbac' is unknown here",
   },
   {
     topology: 'livenessProbe: {}',
     by: 'keys',
-    message: "1:1: 'livenessProbe' is unknown here. Remove it. The agent serves all probes, and kills a hung server.",
+    message: "1:1: 'livenessProbe' is unknown here",
   },
   {
     topology: 'extraVolumes: []',
     by: 'keys',
-    message:
-      "1:1: 'extraVolumes' is unknown here. This is not supported. You can add it with 'podTemplate' in the TypeScript API.",
+    message: "1:1: 'extraVolumes' is unknown here",
   },
   {
     topology: 'tls: { enabled: true }',
     by: 'keys',
-    message: "1:8: 'tls.enabled' is unknown here. Use 'tls: { secret: { name: … } }'.",
+    message: "1:8: 'tls.enabled' is unknown here",
   },
   {
     topology: 'tls: { secret: {}, transition: on }',
@@ -192,83 +181,77 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'shards: 3',
     by: 'keys',
-    message: "1:1: 'shards' is unknown here. A topology has one master, and does not use Redis Cluster.",
+    message: "1:1: 'shards' is unknown here",
   },
   {
     topology: 'ingress: {}',
     by: 'keys',
-    message: "1:1: 'ingress' is unknown here. This is not supported. Redis does not use HTTP.",
+    message: "1:1: 'ingress' is unknown here",
   },
   {
     topology: 'haproxy: { enabled: true }',
     by: 'keys',
-    message: "1:1: 'haproxy' is unknown here. Use the keys under 'access'.",
+    message: "1:1: 'haproxy' is unknown here",
   },
   {
     topology: 'prometheusRule: {}',
     by: 'keys',
-    message:
-      "1:1: 'prometheusRule' is unknown here. Use 'metrics: { rules: true }'. Put your own rules in a separate manifest.",
+    message: "1:1: 'prometheusRule' is unknown here",
   },
   {
     topology: 'networkPolicy: { allowExternal: false }',
     by: 'keys',
-    message: "1:1: 'networkPolicy' is unknown here. Use 'network'.",
+    message: "1:1: 'networkPolicy' is unknown here",
   },
   {
     topology: 'resources: { requests: { cpu: 1 } }',
     by: 'keys',
-    message:
-      "1:14: 'resources.requests' is unknown here. Use 'resources: { redis: { requests: … } }'. Each container has its own key under 'resources'.",
+    message: "1:14: 'resources.requests' is unknown here",
   },
   {
     topology: 'resources: { limits: { memory: 1Gi } }',
     by: 'keys',
-    message:
-      "1:14: 'resources.limits' is unknown here. Use 'resources: { redis: { limits: … } }'. Each container has its own key under 'resources'.",
+    message: "1:14: 'resources.limits' is unknown here",
   },
   {
     topology: 'resources: { redis: { memory: 1Gi } }',
     by: 'keys',
-    message:
-      "1:23: 'resources.redis.memory' is unknown here. Use the top-level 'memory', or 'resources: { redis: { limits: { memory: … } } }'.",
+    message: "1:23: 'resources.redis.memory' is unknown here",
   },
   {
     topology: 'commonConfiguration: maxmemory 1gb',
     by: 'keys',
-    message: "1:1: 'commonConfiguration' is unknown here. Use 'redisConfig: { directive: value }'.",
+    message: "1:1: 'commonConfiguration' is unknown here",
   },
   {
     topology: 'disableCommands: [FLUSHALL]',
     by: 'keys',
-    message: `1:1: 'disableCommands' is unknown here. Use 'redisConfig: { rename-command: ["FLUSHALL \\"\\""] }'.`,
+    message: "1:1: 'disableCommands' is unknown here",
   },
   {
     topology: 'useHostnames: false',
     by: 'keys',
-    message:
-      "1:1: 'useHostnames' is unknown here. Remove it. Each server announces the stable IP address of its Service (or the Service's name, if 'tls' is set). A failover never depends on DNS.",
+    message: "1:1: 'useHostnames' is unknown here",
   },
   {
     topology: 'apiVersion: v1',
     by: 'keys',
-    message: "1:1: 'apiVersion' is unknown here. Remove it. A topology file is not a Kubernetes object.",
+    message: "1:1: 'apiVersion' is unknown here",
   },
   {
     topology: 'splitBrainDetection: {}',
     by: 'keys',
-    message: "1:1: 'splitBrainDetection' is unknown here. Remove it. The agent handles this automatically.",
+    message: "1:1: 'splitBrainDetection' is unknown here",
   },
   {
     topology: 'autoscaling: {}',
     by: 'keys',
-    message:
-      "1:1: 'autoscaling' is unknown here. This is not supported. Set 'servers' to a fixed number, because a failover needs to know how many servers exist.",
+    message: "1:1: 'autoscaling' is unknown here",
   },
   {
     topology: 'redisExporter: {}',
     by: 'keys',
-    message: "1:1: 'redisExporter' is unknown here. Use the keys under 'metrics'.",
+    message: "1:1: 'redisExporter' is unknown here",
   },
   {
     topology: 'engine: { redis: 8.2, valkey: 9.1 }',
@@ -731,8 +714,7 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'pod: { sidecars: [] }',
     by: 'keys',
-    message:
-      "1:8: 'pod.sidecars' is unknown here. This is not supported. You can add it with 'podTemplate' in the TypeScript API.",
+    message: "1:8: 'pod.sidecars' is unknown here",
   },
   {
     topology: 'spread: { nodes: never }',
@@ -790,19 +772,17 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'metrics: { enabled: true }',
     by: 'keys',
-    message:
-      "1:12: 'metrics.enabled' is unknown here. The agents always expose metrics. Use 'metrics: { exporter: true }' to add redis_exporter.",
+    message: "1:12: 'metrics.enabled' is unknown here",
   },
   {
     topology: 'metrics: { serviceMonitor: { enabled: true } }',
     by: 'keys',
-    message: "1:12: 'metrics.serviceMonitor' is unknown here. Use 'metrics: { monitor: { kind: ServiceMonitor } }'.",
+    message: "1:12: 'metrics.serviceMonitor' is unknown here",
   },
   {
     topology: 'metrics: { prometheusRule: { enabled: true } }',
     by: 'keys',
-    message:
-      "1:12: 'metrics.prometheusRule' is unknown here. Use 'metrics: { rules: true }'. Put your own rules in a separate manifest.",
+    message: "1:12: 'metrics.prometheusRule' is unknown here",
   },
   {
     topology: 'metrics: { exporter: redis_exporter }',
@@ -812,12 +792,12 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'metrics: { exporter: { image: x/y } }',
     by: 'keys',
-    message: "1:24: 'metrics.exporter.image' is unknown here. Use 'images: { exporter: … }'.",
+    message: "1:24: 'metrics.exporter.image' is unknown here",
   },
   {
     topology: 'metrics: { exporter: { resources: {} } }',
     by: 'keys',
-    message: "1:24: 'metrics.exporter.resources' is unknown here. Use 'resources: { exporter: … }'.",
+    message: "1:24: 'metrics.exporter.resources' is unknown here",
   },
   {
     topology: 'metrics: { monitor: PodMonitor }',
@@ -872,7 +852,7 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'access: { sentinel: { replicas: 3 } }',
     by: 'keys',
-    message: "1:23: 'access.sentinel.replicas' is unknown here. Use 'sentinels: { separate: { count: 3 } }'.",
+    message: "1:23: 'access.sentinel.replicas' is unknown here",
   },
   {
     topology: 'access: { sentinel: true }',
@@ -882,13 +862,12 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'access: { primary: true }',
     by: 'keys',
-    message: "1:11: 'access.primary' is unknown here. Use 'access: { master: true }'.",
+    message: "1:11: 'access.primary' is unknown here",
   },
   {
     topology: 'access: { master: { type: NodePort, externalTrafficPolicy: Local } }\nallowPlainText: true',
     by: 'keys',
-    message:
-      "1:37: 'access.master.externalTrafficPolicy' is unknown here. This is not supported. Use a Service annotation if your provider has one, or patch the Service (such as 'masterService') in the TypeScript API.",
+    message: "1:37: 'access.master.externalTrafficPolicy' is unknown here",
   },
   {
     topology: 'access: { master: { nodePort: 30001 } }',
@@ -899,8 +878,7 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'access: { sentinel: { type: LoadBalancer } }',
     by: 'keys',
-    message:
-      "1:23: 'access.sentinel.type' is unknown here. Sentinel would return in-cluster addresses, which external clients cannot reach. Use 'access: { external: { host: redis.example.com, firstPort: 30000 } }' instead.",
+    message: "1:23: 'access.sentinel.type' is unknown here",
   },
   {
     topology: 'access: { master: { type: NodePort, nodePort: 26379 } }\nallowPlainText: true',

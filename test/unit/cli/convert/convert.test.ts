@@ -151,9 +151,57 @@ test('--from converts values that seem to be for an unknown chart', () => {
 });
 
 test("values with Valkey's own image are not taken for Bitnami's", () => {
-  const { from, topology } = convert(GROUNDHOG.replace(/^haMode.*/m, ''), 'cache');
-  expect(from).toContain('official Valkey chart');
-  expect(topology.memory).toBe('4Gi');
+  expect(() => convert(GROUNDHOG.replace(/^haMode.*/m, ''), 'cache')).toThrow(
+    'may be the values of the official Valkey chart',
+  );
+});
+
+describe('a guess never drops a password or a volume', () => {
+  const VALKEY = `redis:
+  auth: { username: default, enabled: true, usersExistingSecret: users }
+  dataStorage: { enabled: true, requestedSize: 30Gi }
+`;
+  const KEPT = { engine: 'valkey', persistence: { size: '30Gi' }, auth: { secret: { name: 'users' } } };
+
+  test.each(['', 'replicas: 2', 'replicas: 2\nmetrics: { enabled: true }\ningress: { enabled: true }'])(
+    "beside the parent chart's keys %j",
+    (parent) => expect(convert(VALKEY + parent, 'cache').topology).toMatchObject(KEPT),
+  );
+
+  test.each([
+    'haproxy: { enabled: true }',
+    'persistentVolume: { size: 1Gi }\nexporter: { enabled: true }\nreplicas: 2\nhardAntiAffinity: true',
+    'cache: { redis: { architecture: replication } }',
+  ])('if %j could be the section too, convert asks', (other) => {
+    expect(() => convert(VALKEY + other, 'cache')).toThrow(/Use --section with one of: .*redis/);
+    expect(convert(VALKEY + other, 'cache', undefined, 'redis').topology).toMatchObject(KEPT);
+  });
+
+  test.each(['replicas: 3', 'extraConfig: hz 20', 'redis: { replicas: 3 }'])(
+    'if %j fits several charts, convert asks',
+    (text) => {
+      expect(() => convert(text, 'cache')).toThrow('--from');
+    },
+  );
+
+  test.each([
+    'hardAntiAffinity: true\nauth: "{{ .Values.global.auth }}"',
+    'hardAntiAffinity: true\nredis: { config: { requirepass: x } }',
+    'exporter: { enabled: true }\nredis: { auth: { username: shop } }',
+    'kind: HelmRelease\nspec: { valuesFrom: [{ kind: Secret, name: a }], values: { hardAntiAffinity: true } }',
+    'kind: RedisFailover\napiVersion: databases.spotahome.com/v1\nspec: { auth: { secretPath: "$(SECRET)" } }',
+  ])('if %j may set a password', (text) => {
+    expect(convert(text, 'cache').topology.auth).toMatchObject({ secret: {} });
+  });
+
+  test.each(['dataStorage: { enabled: "{{ .Values.disks }}" }', 'valkeyLogLevel: debug\nstorage: { size: 9Gi }'])(
+    'if %j may set a volume',
+    (text) => expect(convert(text, 'cache').topology.persistence).not.toBe('none'),
+  );
+
+  test.each(['enabled: "{{ .Values.tls }}"', 'enabled: true, existingSecret: Not_A_Name'])('nor TLS with %j', (tls) => {
+    expect(convert(`master: {}\ntls: { ${tls} }`, 'cache').topology.tls).toMatchObject({ secret: {} });
+  });
 });
 
 test('ORIGIN_IDS lists every supported source', () => {

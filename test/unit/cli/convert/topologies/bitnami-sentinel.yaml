@@ -17,6 +17,6 @@ metrics: { exporter: true, monitor: { kind: ServiceMonitor, interval: 1m } }
 
 # Not converted:
 # - auth.sentinel: `auth.enabled` is false, so the key had no effect
-# - sentinel.getMasterTimeout: Remove it. The agent handles this automatically.
-# - sentinel.startupProbe: Remove it. The agent serves all probes, and kills a hung server.
+# - sentinel.getMasterTimeout, sentinel.startupProbe: no equivalent is known; check what the key does in the
+#   chart, and look for a setting with `cdk8s-redis-sentinel explain`
 # - sentinel.persistence: not needed: a Sentinel keeps its state on the volume of the server in its pod

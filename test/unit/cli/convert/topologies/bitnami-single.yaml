@@ -4,7 +4,6 @@
 # - each server needs its own node; set `spread: preferred` for soft anti-affinity, as in the chart
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
-# - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 memory: 768Mi
 # No acknowledged write is lost, but a write now waits for a disk and a replica. `async` replies without
 # waiting, as the old installation did.
@@ -12,6 +11,8 @@ profile: durable
 auth: { secret: {} }
 # As in the source, passwords and data leave the cluster unencrypted. Prefer 'tls'.
 allowPlainText: true
+# The exposed Service needs clients without a label. Prefer to list their addresses in 'from'.
+network: { clients: any }
 access: { master: { type: LoadBalancer, loadBalancerClass: tailscale } }
 
 # Not converted:

@@ -14,6 +14,6 @@ auth: { secret: { name: redis-password, key: redis-password } }
 
 # Not converted:
 # - resources: the chart ignores this key at the top level; set 'memory' and 'resources: { redis: … }'
-# - readynessProbe: unknown key; check what it does in the chart, and look for an equivalent with
+# - readynessProbe: no equivalent is known; check what the key does in the chart, and look for a setting with
 #   `cdk8s-redis-sentinel explain`
 # - HelmRelease redis: this object installs the old chart; delete it after the migration

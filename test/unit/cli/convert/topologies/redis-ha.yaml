@@ -3,8 +3,6 @@
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
-# - the NetworkPolicy blocks Prometheus until you list its namespace: `network: { metrics: { namespaces:
-#   [monitoring] } }`
 masterName: main
 engine: { redis: 7.2.4-alpine, image: public.ecr.aws/docker/library/redis }
 memory: 700Mi
@@ -16,6 +14,8 @@ profile: async
 persistence: { size: 10Gi, appendOnly: {}, snapshots: { save: [60 1] } }
 failover: { downAfter: 5s }
 auth: { secret: { name: redis, key: auth }, sentinels: none }
+# Replace `monitoring` with the namespace of your Prometheus.
+network: { metrics: { namespaces: [monitoring] } }
 metrics: { exporter: true, monitor: { kind: ServiceMonitor, labels: { release: prometheus } } }
 access: { master: { replicas: 3 }, read: true }
 spread: preferred
@@ -25,4 +25,5 @@ spread: preferred
 #   redis.config.maxmemory-policy, redis.config.min-replicas-to-write, sentinel.config.failover-timeout,
 #   sentinel.config.parallel-syncs: unchanged from the chart's default, so not converted; the topology's
 #   default applies
-# - splitBrainDetection: Remove it. The agent handles this automatically.
+# - splitBrainDetection: no equivalent is known; check what the key does in the chart, and look for a setting
+#   with `cdk8s-redis-sentinel explain`

@@ -32,5 +32,5 @@ metrics: { exporter: true }
 #   pods
 # - RedisFailover.spec.redis.exporter.image: the official redis_exporter image is used; to change it, set
 #   'images: { exporter: … }'
-# - RedisFailover.spec.redis.extraContainers: This is not supported. You can add it with 'podTemplate' in the
-#   TypeScript API.
+# - RedisFailover.spec.redis.extraContainers: no equivalent is known; check what the key does in the chart,
+#   and look for a setting with `cdk8s-redis-sentinel explain`

@@ -1,0 +1,45 @@
+// Several charts have no password, volume or TLS by default. `convert` follows such a default only if it is certain.
+
+import type { TopologyDraft } from './draft.js';
+import type { SourceFile } from './source.js';
+
+/** The temporary values with which a format's `prepare` turns a protection off, and the keys that could turn it on. */
+const DEFAULTS = [
+  {
+    off: '$noPassword',
+    key: 'auth',
+    what: 'password',
+    pattern: /auth(?!Clients)|passw|requirepass|acl|(existing|redis)Secret/i,
+  },
+  { off: '$noVolume', key: 'persistence', what: 'volume', pattern: /persist|storage|volumeClaim/i },
+] as const;
+
+/** Matches the keys of other components than the servers. */
+const OTHER_COMPONENT = /(^|\.)(sentinel|haproxy|exporter|redisExporter|metrics)\b|^RedisSentinel\b/;
+/** Matches the reasons for which a key that is not converted certainly changes nothing. */
+const NO_EFFECT = /^(not needed|unchanged)|so the key had no effect$/;
+
+/**
+ * Keeps the password, the volumes and TLS if a key that was not understood may turn them on.
+ * @throws Error if only the default of a guessed format would turn one off
+ */
+export function keepProtections(draft: TopologyDraft, { format, isGuess, isPartial }: SourceFile): void {
+  const unclear = [...draft.notTaken].flatMap(([key, reason]) =>
+    NO_EFFECT.test(reason) || OTHER_COMPONENT.test(key) ? [] : key,
+  );
+  for (const { off, key, what, pattern } of DEFAULTS) {
+    if (!draft.get(off) || draft.keysOf(off).length > 0) continue;
+    if (isGuess) {
+      throw new Error(
+        `These values may be ${format.title}, which has no ${what} by default. If so, use --from ${format.id}. Otherwise, write the topology by hand, starting with the command init.`,
+      );
+    }
+    const cause = isPartial ? "the release's other values" : unclear.find((one) => pattern.test(one));
+    if (cause === undefined) continue;
+    draft.drop(off);
+    draft.notes.push(
+      `the topology has a ${what}, because ${cause} may set one; if there was none, set \`${key}: none\``,
+    );
+  }
+  if (unclear.some((key) => /(^|\.)tls(\.enabled|Port)?$/i.test(key))) draft.setDefault('$tls', true);
+}
