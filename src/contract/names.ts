@@ -90,6 +90,8 @@ export function topologyOfService(host: string): string | undefined {
   return name !== undefined && name.length <= MAX_TOPOLOGY_NAME_LENGTH ? name : undefined;
 }
 
+const ENDS_IN_COMPONENT = /-(sentinel|proxy|mover|bridge|archive)$/;
+
 /**
  * Returns the names of a topology's Kubernetes objects. They must not change between releases. A renamed StatefulSet
  * would orphan its volumes. A renamed Service would get a new IP address, while the other servers and the Sentinels
@@ -140,9 +142,14 @@ export function objectNames(topology: string) {
     client: `${topology}-client`,
     /** The ConfigMap for the proxy sidecar in application pods. */
     sidecar: `${topology}-sidecar`,
-    /** The PodMonitor or ServiceMonitor of a component, and the Service that a ServiceMonitor selects. */
+    /**
+     * The PodMonitor or ServiceMonitor of a component, and the Service that a ServiceMonitor selects. The servers of
+     * `shop-proxy` need another name than the proxies of `shop`.
+     */
     metrics: (component: Component) =>
-      component === 'server' ? `${topology}-metrics` : `${topology}-${component}-metrics`,
+      component !== 'server'
+        ? `${topology}-${component}-metrics`
+        : `${topology}-${ENDS_IN_COMPONENT.test(topology) ? 'monitor' : 'metrics'}`,
     /** The PrometheusRule. */
     alerts: `${topology}-alerts`,
     /** The ConfigMap with the Grafana dashboard. */

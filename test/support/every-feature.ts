@@ -53,9 +53,9 @@ images: { shell: docker.io/library/busybox:1.37.0-musl, programs: registry.examp
 };
 
 /** Returns the objects of topologies that have the longest allowed name, and together use every feature. */
-export function everyFeature(namespace = 'caches') {
+export function everyFeature(namespace = 'caches', name = LONGEST_NAME) {
   return Object.entries(FEATURES).map(([title, text]) => ({
     title,
-    objects: topologyManifest(parseTopology(`${LONGEST_NAME}.yaml`, `namespace: ${namespace}${COMMON}${text}`)).objects,
+    objects: topologyManifest(parseTopology(`${name}.yaml`, `namespace: ${namespace}${COMMON}${text}`)).objects,
   }));
 }

@@ -11,7 +11,7 @@ import {
 } from '../../src/contract/receiving.js';
 
 /** Props of a topology that starts in the receiving phase. A rehearsal runs no mover, so the source is never contacted. */
-export const RECEIVING = { migrateFrom: ExternalRedis.server('source.example.com') };
+export const RECEIVING = { migrateFrom: ExternalRedis.server('source.elsewhere') };
 /** The props of a topology that has the user `mover`. With `migrateTo`, a new topology would not accept writes. */
 export const WITH_MOVER_USER = { backup: { schedule: '0 3 * * *', to: 's3:bucket' } };
 

@@ -50,7 +50,7 @@ export function topologyManifest({ name, file, props }: Named): ManifestFile {
  * with the number of charts in an `App`.
  */
 function topologyObjects(props: NamedProps): readonly KubeObject[] {
-  const chart = new Chart(new App(), props.name, { namespace: props.namespace });
+  const chart = new Chart(new App(), `${props.name}.yaml`, { namespace: props.namespace });
   chart.node.setContext(QUIET_CONTEXT, true);
   new RedisSentinel(chart, 'topology', props);
   return chart.toJson();

@@ -36,7 +36,7 @@ const YEARS = 9;
 export class Schedule {
   /** Parses a cron expression. Returns undefined if it is invalid or matches no date. */
   static parse(text: string): Schedule | undefined {
-    const fields = (MACROS[text] ?? text).split(' ');
+    const fields = ((text.startsWith('@') && MACROS[text]) || text).split(' ');
     const values = FIELDS.map((field, i) => valuesOf(fields[i] ?? '', field));
     if (fields.length !== FIELDS.length || values.some((each) => each.size === 0)) return undefined;
     const gap = longestGap(values, /^[*?]/.test(fields[2] ?? '') || /^[*?]/.test(fields[4] ?? ''));

@@ -157,6 +157,8 @@ export function textsByName(example: string): ValueKind<Readonly<Record<string, 
     read(input, at) {
       if (!isMapping(input))
         return at.error(`must be a mapping of strings such as ${example}, got ${describeValue(input)}`);
+      if (Object.hasOwn(input, 'constructor'))
+        at.at('constructor').unknown('is a key that cdk8s cannot write. Choose another one.');
       return Object.fromEntries(Object.entries(input).map(([name, one]) => [name, value.read(one, at.at(name)) ?? '']));
     },
   };

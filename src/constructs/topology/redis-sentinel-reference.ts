@@ -89,9 +89,7 @@ export class RedisSentinelReference extends Construct {
     }
     if (wrongTypes.length > 0) throw new TopologyValidationError(this.node.path, wrongTypes);
     const { name = defaultName(this), namespace = Chart.of(this).namespace } = props;
-    // An imported topology creates no Service.
-    const allowPlainText = isImported || props.allowPlainText;
-    const { settings, violations } = Topology.resolve({ ...props, name, namespace, allowPlainText });
+    const { settings, violations } = Topology.resolve({ ...props, name, namespace }, isImported);
     if (violations) throw new TopologyValidationError(this.node.path, violations);
     if (props.name === undefined && settings.storage) {
       const message = `'name' is required for a topology with volumes. If this topology is already deployed, set name: '${name}' to keep its data. A generated name changes if the construct is renamed or moved, which would start an empty topology.`;

@@ -3,6 +3,7 @@ import type { Violation } from '../schema/violation.js';
 import { type AccessSettings, accessRules, resolveAccess } from './props/access.js';
 import { type AuthSettings, authRules, resolveAuth } from './props/auth.js';
 import { type BackupSettings, backupRules, resolveBackup } from './props/backup.js';
+import { blockedTrafficRules } from './props/blocked-traffic.js';
 import { type EngineSettings, engineRules, resolveEngine } from './props/engine.js';
 import { expansionRules } from './props/expansion.js';
 import { type ExternalSettings, externalRules } from './props/external.js';
@@ -60,7 +61,8 @@ export type Resolution =
 
 /** Turns props into settings. This is the only place where a topology's defaults are filled in and validated. */
 export const Topology = {
-  resolve(props: NamedProps): Resolution {
+  /** @param isImported whether the topology is deployed elsewhere, so that the props need not repeat how it is exposed */
+  resolve(props: NamedProps, isImported = false): Resolution {
     const settings = applyDefaults(props);
     const violations = [
       ...namingRules(settings),
@@ -82,12 +84,14 @@ export const Topology = {
       ...accessRules(settings, props),
       ...externalRules(settings),
       ...standbyRules(settings),
-      ...plainTextRules(settings),
+      ...(isImported ? [] : plainTextRules(settings)),
       ...backupRules(settings),
       ...expansionRules(settings),
       ...podRules(settings),
       ...verificationRules(settings),
     ];
+    // These rules would only add noise to an invalid `network` or Service.
+    if (violations.length === 0 && !isImported) violations.push(...blockedTrafficRules(settings));
     return violations.length > 0 ? { violations } : { settings };
   },
 } as const;

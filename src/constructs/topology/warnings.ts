@@ -1,39 +1,15 @@
 import { DEFRAGMENTATION_SINCE } from '../../contract/engine/directives.js';
 import { isAtLeast } from '../../contract/versions/version.js';
-import { optionsOf } from '../schema/mappings.js';
 import { nearest } from '../schema/nearest.js';
 import { canonicalDirective, knownDirectives, whyManaged } from '../server/managed-directives.js';
 import { expressionOf } from './props/backup.js';
-import { resolveNetwork } from './props/network.js';
 import { resolveProfile } from './props/profile.js';
 import type { RedisSentinelProps } from './props.js';
 
 /** Returns a message for each combination of props that is valid, but is unlikely to work as intended. */
 export function topologyWarnings(props: RedisSentinelProps): string[] {
-  const rules = [
-    blockedScrapes,
-    blockedServices,
-    unknownDirectives,
-    unsafeDefragmentation,
-    evictedWrites,
-    crowdedSchedules,
-  ];
+  const rules = [unknownDirectives, unsafeDefragmentation, evictedWrites, crowdedSchedules];
   return rules.flatMap((rule) => [...rule(props)]);
-}
-
-function* blockedScrapes({ metrics, network }: RedisSentinelProps): Generator<string> {
-  const admitsScrapes = network?.mode === 'none' || network?.metrics !== undefined || network?.ingress.length;
-  if (!metrics?.monitor || admitsScrapes) return;
-  yield "metrics.monitor is set, but the topology's NetworkPolicy blocks Prometheus. Allow its namespace with `network: { metrics: { namespaces: [monitoring] } }`.";
-}
-
-function* blockedServices(props: RedisSentinelProps): Generator<string> {
-  if (resolveNetwork(props).network.admitsAddresses) return;
-  for (const service of ['master', 'read'] as const) {
-    const { type = 'ClusterIP' } = optionsOf(props.access?.[service]) ?? {};
-    if (type === 'ClusterIP') continue;
-    yield `access.${service} is a ${type}, but the topology's NetworkPolicy blocks clients outside the cluster. Allow the addresses of the clients and of the nodes, for example with \`network: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }\`.`;
-  }
 }
 
 /** Matches the directives of modules: `NAME.option`, or a prefix of the modules that Redis 8 includes. */

@@ -22,7 +22,7 @@ import {
   SPRING_BOOTS,
 } from './programs/java.js';
 import { inNode, inPlainNodeRedis } from './programs/node.js';
-import { inPhp, inPhpRedis, inPlainPhp, PHPREDIS, predisVersion } from './programs/php.js';
+import { inPhpRedis, inPlainPhp, PHPREDIS, predisVersion } from './programs/php.js';
 import { PATIENT, plainOf } from './programs/plain.js';
 import { proxied } from './programs/proxied.js';
 import { CELERY, inCelery, inPlainCelery, inPython, inRq, PYTHON, RQ } from './programs/python.js';
@@ -117,10 +117,8 @@ function ruby(path?: string): DocumentedClient[] {
 
 function predis(path?: string): DocumentedClient[] {
   const version = predisVersion(path);
-  // Version 1 sends no password to Sentinels.
-  if (version === undefined || version < '2') return [];
+  if (version === undefined) return [];
   return [
-    { name: `predis ${version}`, counting: async () => inPhp(path) },
     { name: `predis ${version}, by a proxy in its pod`, counting: async () => proxied(inPlainPhp(path), TOPOLOGY) },
   ];
 }

@@ -109,7 +109,7 @@ const otherSelector = withSpec(({ selector, template }) => {
 });
 
 const OF_A_BALANCER =
-  'auth: { generated: {} }\nallowPlainText: true\naccess: { master: { type: LoadBalancer, loadBalancerClass: example.com/a } }\nverification: true';
+  'auth: { generated: {} }\nallowPlainText: true\nnetwork: open\naccess: { master: { type: LoadBalancer, loadBalancerClass: example.com/a } }\nverification: true';
 const OF_A_LITERAL = 'allowInsecureAuth: true\nauth: { literal: a-password }';
 
 /** An edit for each immutable field. */

@@ -9,7 +9,7 @@ import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
 import { acceptsWrites, podOf, RunningMover, receivingTopology, SOON, server } from './support/migration.js';
 
 const TIMEOUT_MS = 180_000;
-const MIGRATE_TO = { migrateTo: ExternalRedis.server('target.example.com') };
+const MIGRATE_TO = { migrateTo: ExternalRedis.server('target.elsewhere') };
 
 /** Replaces all pods at once. */
 async function restart(rehearsal: Rehearsal, props: RedisSentinelProps | undefined, volumes: 'kept' | 'lost') {

@@ -1,4 +1,5 @@
 // @module-tag long
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
 import { expect, it } from 'vitest';
@@ -8,6 +9,7 @@ import { Profile } from '../../../src/constructs/server/profile.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { ADMIN_USER } from '../../../src/redis/internal-users.js';
 import { dashboardQueries, metricsIn } from '../../unit/constructs/metrics/support/monitored-topology.js';
+import { SCRAPED } from '../../unit/constructs/scraped.js';
 import type { PlainObject } from '../../unit/constructs/synth.js';
 import { EXPORTER, PROMETHEUS, RehearsedPrometheus } from './support/prometheus.js';
 import { healthyRehearsal, objectsOf } from './support/rehearsed.js';
@@ -20,6 +22,7 @@ const PROPS: RedisSentinelProps = {
   // `writeMuch` is sized for these two limits.
   maxmemory: Maxmemory.percent(65),
   replicationBacklog: Size.mebibytes(32),
+  network: SCRAPED,
   metrics: {
     exporter: true,
     monitor: { kind: 'PodMonitor', interval: Duration.seconds(30) },

@@ -1,12 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { CertificateAuthority, type CertificateOptions } from '../../../src/cli/rehearse/certificates.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile, Tls } from '../../../src/index.js';
 import { prepareCliLogin } from '../../../src/programs/agent/commands/cli-login.js';
 import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
 import { hasOpenssl } from '../../support/openssl.js';
-import { healthyRehearsal } from './support/rehearsed.js';
+import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 
 /** Runs the redis-cli on the PATH as `cdkrs cli` does, with the commands on standard input. */
 function session(rehearsal: Rehearsal, pod: string, part: 'redis' | 'sentinel', input: string): string {
@@ -16,8 +17,18 @@ function session(rehearsal: Rehearsal, pod: string, part: 'redis' | 'sentinel', 
   return `${stdout}${stderr}`.trim();
 }
 
+class NamesOnlyAuthority extends CertificateAuthority {
+  override issue({ names }: CertificateOptions) {
+    return super.issue({ names: names.filter((name) => name.startsWith('DNS:')) });
+  }
+}
+
+// Only redis-cli 8.12 and newer check the name.
 it.runIf(hasOpenssl())('a session with TLS needs no IP address in the certificate', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ tls: Tls.fromSecret() });
+  const rehearsal = await rehearsed({ tls: Tls.fromSecret() }, { named: true });
+  rehearsal.renewCertificate(new NamesOnlyAuthority());
+  rehearsal.start();
+  const master = await rehearsal.healthy();
   expect([session(rehearsal, master, 'redis', 'PING'), session(rehearsal, master, 'sentinel', 'PING')]).toEqual([
     'PONG',
     'PONG',

@@ -115,7 +115,7 @@ async function loginPortsOf({ rehearsal, master, replica }: Topology): Promise<R
   const relays = frontPort ? [...on(master, REDIS_PORT), ...on(replica, RELAY_READ_PORT)] : [];
   const standby = objectsOf({ auth: PROPS.auth, allowPlainText: true, standbyOf: { server: 'other.example.com' } });
   const { bridge } = readBridgeSettings(feederEnvironment(standby, 'bridge', NEW));
-  const migration = objectsOf({ auth: PROPS.auth, migrateFrom: ExternalRedis.server('source.example.com') });
+  const migration = objectsOf({ auth: PROPS.auth, migrateFrom: ExternalRedis.server('source.elsewhere') });
   const mover = readEnvironment(feederEnvironment(migration, 'mover', NEW), feederOptions);
   return {
     servers: [...on(master, serverPort), ...on(replica, serverPort), ...relays],

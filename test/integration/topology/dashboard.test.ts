@@ -3,6 +3,7 @@ import { Duration, Size } from 'cdk8s';
 import { expect, it } from 'vitest';
 import { Profile, type RedisSentinelProps } from '../../../src/index.js';
 import { dashboardOf } from '../../unit/constructs/metrics/support/monitored-topology.js';
+import { SCRAPED } from '../../unit/constructs/scraped.js';
 import type { PlainObject } from '../../unit/constructs/synth.js';
 import { commandFor } from './support/command.js';
 import { PROMETHEUS, RehearsedPrometheus } from './support/prometheus.js';
@@ -13,6 +14,7 @@ const PROPS: RedisSentinelProps = {
   namespace: 'shop',
   profile: Profile.DURABLE,
   memory: Size.mebibytes(128),
+  network: SCRAPED,
   metrics: { monitor: { kind: 'PodMonitor', interval: Duration.seconds(30) }, rules: true, dashboard: true },
 };
 

@@ -3,10 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { Auth, type RedisSentinelProps, SentinelAuth, Tls } from '../../../src/index.js';
+import { Tls } from '../../../src/index.js';
 import type { Counting } from '../../e2e/clients/counting.js';
 import { GoRedis } from '../../e2e/clients/programs/go.js';
-import { hasPredis, inPhp } from '../../e2e/clients/programs/php.js';
 import { CELERY, inCelery, inPlainCelery, inPython, inRq, PYTHON, RQ } from '../../e2e/clients/programs/python.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { Application } from './support/application.js';
@@ -24,15 +23,11 @@ const goRedis = await GoRedis.of(GO_REDIS, goFolder);
 /** The timeout for downloading and compiling a client, in milliseconds. */
 const COMPILED_WITHIN_MS = 900_000;
 
-const OPEN_SENTINELS = { auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.none() }) };
-
 interface Client {
   readonly client: string;
   readonly isThere: boolean;
   readonly counting: (hasTls: boolean) => Promise<Counting>;
   readonly hasTls: boolean;
-  /** The topology settings that this client requires. */
-  readonly props?: RedisSentinelProps;
 }
 
 const CLIENTS: readonly Client[] = [
@@ -43,8 +38,6 @@ const CLIENTS: readonly Client[] = [
     counting: async (hasTls) => (goRedis as GoRedis).counting(hasTls),
     hasTls: true,
   },
-  // Debian's version of Predis sends no password to Sentinels.
-  { client: 'predis', isThere: hasPredis, counting: async () => inPhp(), hasTls: false, props: OPEN_SENTINELS },
 ];
 
 describe.skipIf(CELERY === undefined)('the snippet of docs/clients.md for Celery', () => {
@@ -95,14 +88,14 @@ describe.skipIf(RQ === undefined || !hasHaproxy)('the snippet of docs/clients.md
   );
 });
 
-for (const { client, isThere, counting, hasTls, props } of CLIENTS) {
+for (const { client, isThere, counting, hasTls } of CLIENTS) {
   describe.skipIf(!isThere)(`the snippet of docs/clients.md for ${client}`, () => {
     beforeAll(async () => {
       for (const how of hasTls ? [true, false] : [false]) await counting(how);
     }, COMPILED_WITHIN_MS);
 
     it('writes to the next master when the first one is killed', async () => {
-      const { rehearsal, master } = await healthyRehearsal(props);
+      const { rehearsal, master } = await healthyRehearsal();
       await Application.of(rehearsal, await counting(false)).survives(rehearsal, master, 'SIGKILL');
     }, 120_000);
 

@@ -1,4 +1,5 @@
 // @module-tag long
+
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { Duration, Size } from 'cdk8s';
 import { describe, expect, it } from 'vitest';
@@ -9,6 +10,7 @@ import { Profile } from '../../../src/constructs/server/profile.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { Tls } from '../../../src/index.js';
 import { hasOpenssl } from '../../support/openssl.js';
+import { SCRAPED } from '../../unit/constructs/scraped.js';
 import type { PlainObject } from '../../unit/constructs/synth.js';
 import { misdirectSentinel } from './support/misdirect.js';
 import { PROMETHEUS, RehearsedPrometheus } from './support/prometheus.js';
@@ -20,6 +22,7 @@ const WATCHED: RedisSentinelProps = {
   namespace: 'shop',
   profile: Profile.DURABLE,
   memory: Size.mebibytes(128),
+  network: SCRAPED,
   metrics: { monitor: { kind: 'PodMonitor', interval: Duration.seconds(30) }, rules: true },
 };
 /** The agent and the gateway of each pod. */

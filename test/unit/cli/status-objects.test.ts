@@ -24,6 +24,7 @@ import {
   POD_NAME_LABEL,
   selector,
 } from '../../../src/contract/names.js';
+import { SCRAPED } from '../constructs/scraped.js';
 import { type Deviation, observed } from './support/observed.js';
 
 const { objects: MANIFEST } = topologyManifest({
@@ -34,6 +35,7 @@ const { objects: MANIFEST } = topologyManifest({
     auth: Auth.fromSecret(),
     access: { master: true, read: true },
     backup: { schedule: '0 3 * * *', to: 's3:bucket/redis', continuous: true },
+    network: SCRAPED,
     metrics: { monitor: { kind: 'ServiceMonitor' }, rules: true, dashboard: true },
   },
 });

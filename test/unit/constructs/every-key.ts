@@ -1,3 +1,5 @@
+import { SCRAPED_YAML } from './scraped.js';
+
 const ASYNC = 'profile: async\n';
 const RESTORE = (more: string) => `restore: { from: s3:a${more} }`;
 const EXTERNAL = (keys = '') =>
@@ -142,7 +144,10 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   ...ofCertManager('issuer.name', '{ issuer: { name: b } }'),
   ...ofCertManager('issuer.kind', '{ issuer: { name: a, kind: ClusterIssuer } }'),
   ...ofCertManager('secretName', '{ issuer: { name: a }, secretName: b }'),
-  allowPlainText: ['access: { master: true }', 'allowPlainText: true\naccess: { master: { type: NodePort } }'],
+  allowPlainText: [
+    'access: { master: true }',
+    'allowPlainText: true\nnetwork: open\naccess: { master: { type: NodePort } }',
+  ],
   ...ofCertManager('duration', '{ issuer: { name: a }, duration: 24h }'),
   ...ofCertManager('renewBefore', '{ issuer: { name: a }, renewBefore: 8h }'),
   'tls.clients': ['tls: { secret: {} }', 'tls: { secret: {}, clients: required }'],
@@ -165,9 +170,18 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   'network.egress': 'network: { egress: [{ ports: [{ protocol: TCP, port: 15008 }] }] }',
   'network.dns': 'network: { dns: cluster }',
   'metrics.exporter.sentinels': ['metrics: { exporter: true }', 'metrics: { exporter: { sentinels: false } }'],
-  'metrics.monitor.kind': ['metrics: { monitor: {} }', 'metrics: { monitor: { kind: ServiceMonitor } }'],
-  'metrics.monitor.interval': ['metrics: { monitor: {} }', 'metrics: { monitor: { interval: 30s } }'],
-  'metrics.monitor.labels': ['metrics: { monitor: {} }', 'metrics: { monitor: { labels: { a: b } } }'],
+  'metrics.monitor.kind': [
+    `${SCRAPED_YAML}metrics: { monitor: {} }`,
+    `${SCRAPED_YAML}metrics: { monitor: { kind: ServiceMonitor } }`,
+  ],
+  'metrics.monitor.interval': [
+    `${SCRAPED_YAML}metrics: { monitor: {} }`,
+    `${SCRAPED_YAML}metrics: { monitor: { interval: 30s } }`,
+  ],
+  'metrics.monitor.labels': [
+    `${SCRAPED_YAML}metrics: { monitor: {} }`,
+    `${SCRAPED_YAML}metrics: { monitor: { labels: { a: b } } }`,
+  ],
   'metrics.rules.labels': ['metrics: { rules: true }', 'metrics: { rules: { labels: { a: b } } }'],
   'metrics.rules.shared': [
     '{ namespace: a, metrics: { rules: {} } }',
@@ -260,7 +274,7 @@ export const BARE: Readonly<Record<string, string | readonly [without: string, g
   'network: none': 'network: none',
   'network.clients: any': 'network: { clients: any }',
   'metrics.exporter: true': 'metrics: { exporter: true }',
-  'metrics.monitor: true': 'metrics: { monitor: true }',
+  'metrics.monitor: true': `${SCRAPED_YAML}metrics: { monitor: true }`,
   'metrics.rules: true': 'metrics: { rules: true }',
   'metrics.dashboard: true': 'metrics: { dashboard: true }',
   'access.master: true': 'access: { master: true }',
@@ -290,7 +304,7 @@ function ofContainer(
 }
 
 function ofService(service: string): Record<string, readonly [string, string]> {
-  const given = (keys: string) => `allowPlainText: true\naccess: { ${service}: { ${keys} } }`;
+  const given = (keys: string) => `allowPlainText: true\nnetwork: open\naccess: { ${service}: { ${keys} } }`;
   const lb = 'type: LoadBalancer';
   return {
     [`access.${service}.type`]: [given('annotations: {}'), given('type: NodePort')],

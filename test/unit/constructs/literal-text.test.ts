@@ -3,9 +3,11 @@ import { expect, test } from 'vitest';
 import { isPair, parseDocument, visit } from 'yaml';
 import { containersOf, podSpecsIn } from '../../../src/cli/shared/kubernetes.js';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
+import { Auth } from '../../../src/index.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { TopologyFileError } from '../../../src/topology-file/problem.js';
 import { CHANGES } from './every-key.js';
+import { synth } from './synth.js';
 
 const SUFFIX = '$(HOME)~{{mark';
 
@@ -29,6 +31,40 @@ function objectsWithSuffix(key: string, example: string) {
   }
 }
 
+/** Returns the manifests of a key's example with another text as the key's value, and as the names in its mapping. */
+function manifestsWith(key: string, example: string, text: string): string {
+  const document = parseDocument(example);
+  visit(document, {
+    Scalar(role, node, ancestors) {
+      const path = ancestors.filter(isPair).map((pair) => String(pair.key));
+      const holder = (role === 'key' ? path.slice(0, -1) : path).join('.');
+      if (holder === key && typeof node.value === 'string') node.value = text;
+    },
+  });
+  try {
+    const { objects } = topologyManifest(parseTopology('cache.yaml', String(document)));
+    return JSON.stringify(objects.filter(({ metadata }) => !/-(agent|gateway)-/.test(metadata.name)));
+  } catch (error) {
+    return error instanceof TopologyFileError ? 'refused' : String(error);
+  }
+}
+
+test.each([
+  ['constructor', 'constructoq'],
+  ['__proto__', '__protn__'],
+  ['toString', 'toStrinf'],
+])('every key treats %s as it treats any other word, or refuses it', (word, other) => {
+  const differing = Object.entries(CHANGES).filter(([key, change]) => {
+    const [withWord, withOther] = [word, other].map((text) =>
+      manifestsWith(key, typeof change === 'string' ? change : change[1], text)
+        .replaceAll(other, word)
+        .replaceAll(/\b[0-9a-f]{8,}\b/g, 'HASH'),
+    );
+    return withWord !== 'refused' && withWord !== withOther;
+  });
+  expect(differing.map(([key]) => key)).toEqual([]);
+});
+
 test("no key's text is expanded by the kubelet or by Prometheus", () => {
   const expanded = Object.entries(CHANGES).filter(([key, change]) => {
     const objects = objectsWithSuffix(key, typeof change === 'string' ? change : change[1]);
@@ -40,4 +76,17 @@ test("no key's text is expanded by the kubelet or by Prometheus", () => {
     );
   });
   expect(expanded.map(([key]) => key)).toEqual([]);
+});
+
+test("a label called constructor gets the library's error, and a topology or a user may have that name", () => {
+  expect(() => synth({ labels: { constructor: 'a' } })).toThrow(
+    "'labels.constructor' is a key that cdk8s cannot write",
+  );
+  expect(manifestsWith('name', 'name: a', 'constructor')).toContain('"name":"constructor-0"');
+  const users = [{ name: 'constructor' }];
+  const store = { store: { name: 'vault' }, remoteKey: 'a', property: 'password' };
+  for (const auth of [Auth.generated({ users }), Auth.externalSecret({ ...store, users })]) {
+    expect(JSON.stringify(synth({ auth }).objects)).toContain('user constructor ');
+  }
+  expect(() => synth({ auth: Auth.literal('a', { users }), allowInsecureAuth: true })).not.toThrow('non-simple');
 });

@@ -1,6 +1,7 @@
 import { Duration } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
 import { Auth, Network, Profile, type RedisSentinelProps, Sentinels } from '../../../src/index.js';
+import { SCRAPED } from './scraped.js';
 import { type PlainObject, synth } from './synth.js';
 
 const EXPORTER: RedisSentinelProps = { metrics: { exporter: true } };
@@ -79,7 +80,7 @@ describe('an exporter', () => {
   });
 
   test('is not created by default', () => {
-    expect(exporterOf(podOf({ metrics: { monitor: {} } }))).toBe(undefined);
+    expect(exporterOf(podOf({ network: SCRAPED, metrics: { monitor: {} } }))).toBe(undefined);
   });
 });
 
@@ -123,6 +124,7 @@ describe('the NetworkPolicy', () => {
 describe('a PodMonitor', () => {
   const { one, all } = synth({
     profile: Profile.ASYNC,
+    network: SCRAPED,
     metrics: { exporter: true, monitor: { interval: Duration.seconds(30), labels: { release: 'prometheus' } } },
   });
   const { apiVersion, metadata, spec } = one('PodMonitor', 'cache-metrics');
@@ -159,6 +161,7 @@ describe.each(['PodMonitor', 'ServiceMonitor'] as const)('%s', (kind) => {
   const { all, one } = synth({
     profile: Profile.ASYNC,
     sentinels: SEPARATE,
+    network: SCRAPED,
     metrics: { exporter: true, monitor: { kind } },
   });
   const pagesOf = ({ spec }: PlainObject) =>
@@ -193,7 +196,11 @@ describe.each(['PodMonitor', 'ServiceMonitor'] as const)('%s', (kind) => {
 });
 
 test('a ServiceMonitor uses its own Service, which includes pods that are not ready', () => {
-  const { all, one } = synth({ profile: Profile.ASYNC, metrics: { monitor: { kind: 'ServiceMonitor' } } });
+  const { all, one } = synth({
+    profile: Profile.ASYNC,
+    network: SCRAPED,
+    metrics: { monitor: { kind: 'ServiceMonitor' } },
+  });
   const { selector, endpoints } = one('ServiceMonitor').spec;
   const found = all('Service').filter(({ metadata }) =>
     Object.entries(selector.matchLabels).every(([key, value]) => metadata.labels[key] === value),

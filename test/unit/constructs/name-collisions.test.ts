@@ -48,7 +48,10 @@ describe('another object in the app', () => {
     ['v1', 'ConfigMap', 'shop-client'],
     ['monitoring.coreos.com/v1', 'PodMonitor', 'shop-metrics'],
   ])('is refused if it is a second %s %s %s', (apiVersion, kind, name) => {
-    const { add, synthesize } = shop({ metrics: { monitor: true } });
+    const { add, synthesize } = shop({
+      network: Network.open({ metrics: { namespaces: ['monitoring'] } }),
+      metrics: { monitor: true },
+    });
     add(apiVersion, kind, name);
     expect(synthesize).toThrow(
       `shop/${kind}-${name} and the topology at shop/cache both create the ${kind} '${name}'. Rename`,
@@ -116,7 +119,7 @@ test.each<RedisSentinelProps>([
     ...props,
     allowPlainText: true,
     access: { master: true, read: true, external: { host: 'redis.example.com', firstPort: 30_000 } },
-    network: Network.open(),
+    network: Network.open({ metrics: { namespaces: ['monitoring'] } }),
     metrics: { monitor: { kind: 'ServiceMonitor' } },
   });
   const selectors = all('Service').map(({ spec }) => Object.entries(spec.selector).sort().join());

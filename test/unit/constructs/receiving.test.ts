@@ -7,7 +7,7 @@ import { AGENT_PORT, FEED_PORT } from '../../../src/contract/ports.js';
 import { Profile } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
-const OTHER = ExternalRedis.server('other.example.com');
+const OTHER = ExternalRedis.server('other.elsewhere');
 
 /** The components that the rules of a NetworkPolicy allow on a port. */
 function allowed(rules: PlainObject[] = [], port: number): string[] {

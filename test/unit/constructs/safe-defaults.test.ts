@@ -1,6 +1,14 @@
 import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
-import { Network, Persistence, Profile, RedisSentinel, type RedisSentinelProps, Tls } from '../../../src/index.js';
+import {
+  ExternalRedis,
+  Network,
+  Persistence,
+  Profile,
+  RedisSentinel,
+  type RedisSentinelProps,
+  Tls,
+} from '../../../src/index.js';
 import { synth } from './synth.js';
 
 describe('unencrypted connections from outside the cluster', () => {
@@ -22,6 +30,31 @@ describe('unencrypted connections from outside the cluster', () => {
 
   test('to the other site are refused, even if this site has TLS', () => {
     expect(() => synth({ tls: Tls.fromSecret('a'), standbyOf: { server: 'west' } })).toThrow("Set 'standbyOf.tls'");
+  });
+
+  describe.each(['migrateFrom', 'migrateTo'])('in %s', (prop) => {
+    const OUTSIDE = [
+      'a.cache.example.com:6379',
+      'redis.internal',
+      '192.0.2.7',
+      '[2001:db8::1]:6379',
+      'a.b.svc.clusterset.local',
+    ];
+
+    test.each(OUTSIDE)('are refused for %s, even if the topology has TLS', (address) => {
+      for (const other of [ExternalRedis.server(address), ExternalRedis.sentinels(['old', address])]) {
+        expect(() => synth({ [prop]: other, tls: Tls.fromSecret('a') })).toThrow(`set '${prop}.tls'`);
+      }
+      expect(() => synth({ [prop]: ExternalRedis.server(address), allowPlainText: true })).not.toThrow();
+      expect(() => synth({ [prop]: ExternalRedis.server(address, { tls: { secret: 'ca' } }) })).not.toThrow();
+    });
+
+    test.each(['old', 'old.shop:6379', 'old-0.old.shop.svc', 'old.shop.svc.cluster.local:6379'])(
+      'are accepted for %s',
+      (address) => {
+        expect(() => synth({ [prop]: ExternalRedis.server(address) })).not.toThrow();
+      },
+    );
   });
 
   test('are refused if a patch exposes a Service', () => {

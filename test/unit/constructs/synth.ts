@@ -32,7 +32,8 @@ export function isForInternalSecret({ metadata }: PlainObject): boolean {
   return metadata.name.includes('-internal-auth');
 }
 
-const isForSecret = ({ metadata }: PlainObject) => metadata.labels?.['app.kubernetes.io/component'] === 'secret';
+const isForSecret = (object: PlainObject) =>
+  isForInternalSecret(object) || object.metadata.labels?.['app.kubernetes.io/component'] === 'secret';
 
 function inspect(
   cache: RedisSentinel,

@@ -13,6 +13,7 @@ import {
   Spread,
   Tls,
 } from '../../../src/index.js';
+import { SCRAPED } from './scraped.js';
 
 /**
  * A topology that sets every prop, except those that conflict with `migrateFrom` or `async`. The type makes the compiler fail if a
@@ -183,11 +184,12 @@ export const TOPOLOGIES: Record<string, RedisSentinelProps> = {
   'no fixed user': { pod: { securityContext: 'none' } },
   'snapshots only': { profile: Profile.ASYNC, persistence: Persistence.of({ snapshots: {} }) },
   'alerts and a dashboard': { metrics: { rules: true, dashboard: true } },
-  'exporters and PodMonitors': { metrics: { exporter: true, monitor: {} } },
+  'exporters and PodMonitors': { network: SCRAPED, metrics: { exporter: true, monitor: {} } },
   'exporters of servers and separate Sentinels': {
     profile: Profile.ASYNC,
     sentinels: Sentinels.separate({ count: 3 }),
     auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.none() }),
+    network: SCRAPED,
     metrics: { exporter: true, monitor: { kind: 'ServiceMonitor' } },
   },
   'exporters without a password': { auth: Auth.none(), metrics: { exporter: { sentinels: false } } },

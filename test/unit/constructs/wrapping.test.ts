@@ -75,11 +75,11 @@ describe('warnings', () => {
     new RedisSentinel(new Chart(app, 'shop'), 'Cache', {
       name: 'cache',
       engine: Engine.redis('8.2.1'),
-      metrics: { monitor: {} },
+      redisConfig: { hzz: 1 },
     });
     app.synthYaml();
     const printed = (pattern: RegExp) => warn.mock.calls.filter(([line]) => pattern.test(line));
-    expect(printed(/^warning: shop\/Cache: .*blocks Prometheus/)).toHaveLength(1);
+    expect(printed(/^warning: shop\/Cache: .*not a known directive/)).toHaveLength(1);
     expect(printed(/redis:8\.2\.1: .*CVE-/)).toHaveLength(1);
   });
 
@@ -104,6 +104,7 @@ describe.each(['Token', 'TfToken'])('a %s', (kind) => {
       labels: { stack: of('blue') },
       auth: Auth.fromSecret(of('password'), { key: of('key') }),
       tls: Tls.fromSecret(of('certificate')),
+      allowPlainText: true,
       migrateFrom: ExternalRedis.server(`${of('old.example')}:${of('6380')}`, { password: { secret: of('old') } }),
       backup: { schedule: '@daily', to: `s3:${of('bucket')}`, config: of('rclone') },
       network: Network.clients({ from: [{ ipBlock: { cidr: of('10.0.0.0/8') } }] }),

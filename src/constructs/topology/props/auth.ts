@@ -16,6 +16,7 @@ import { duration, seconds } from '../../schema/quantities.js';
 import { choice, count, flag, required, text } from '../../schema/value-kind.js';
 import { isWithin, objectNameRules, secretRules, type Violation, violation } from '../../schema/violation.js';
 import { tlsSecretOf } from '../../tls/tls.js';
+import type { BackupSettings } from './backup.js';
 import { nodeImageRules } from './engine.js';
 import type { NamingSettings } from './naming.js';
 import type { NetworkSettings } from './network.js';
@@ -133,7 +134,7 @@ export function resolveAuth({ auth, internalSecret, allowInsecureAuth }: AuthPro
 
 /** Validates the authentication settings. Error messages never include a password. */
 export function* authRules(
-  settings: AuthSettings & NamingSettings & NetworkSettings & TlsSettings,
+  settings: AuthSettings & NamingSettings & NetworkSettings & TlsSettings & BackupSettings,
 ): Generator<Violation> {
   const { source, sentinels } = settings.auth;
   yield* unauthenticatedAccessRules(settings);
@@ -184,18 +185,29 @@ function* unauthenticatedAccessRules({
   };
 }
 
-function* internalSecretRules({ auth, internalSecret, name }: AuthSettings & NamingSettings): Generator<Violation> {
+function* internalSecretRules({
+  auth,
+  internalSecret,
+  name,
+  backup,
+}: AuthSettings & NamingSettings & BackupSettings): Generator<Violation> {
   if (internalSecret !== undefined) yield* objectNameRules(['internalSecret'], internalSecret, 'a Secret');
-  const internal = internalSecret ?? objectNames(name).internalSecret;
+  const names = objectNames(name);
+  const internal = internalSecret ?? names.internalSecret;
   const ofApplications = [
     ...Object.values(secretsOf(name, auth)),
     ...listedUsers(name, auth).map(({ secret }) => secret),
   ];
-  if (!ofApplications.some((secret) => secret?.name === internal)) return;
-  yield {
-    path: [internalSecret === undefined ? 'auth' : 'internalSecret'],
-    message: `The Secret '${internal}' must not hold both the internal password and an application's password. Use two Secrets. With the internal password, an application would be the administrator.`,
-  };
+  if (ofApplications.some((secret) => secret?.name === internal)) {
+    yield {
+      path: [internalSecret === undefined ? 'auth' : 'internalSecret'],
+      message: `The Secret '${internal}' must not hold both the internal password and an application's password. Use two Secrets. With the internal password, an application would be the administrator.`,
+    };
+  }
+  if (backup && !backup.passwordSecret && ofApplications.some((secret) => secret?.name === names.backupSecret)) {
+    const message = `The Secret '${names.backupSecret}' must not hold both the password of the backups and an application's password. Use two Secrets.`;
+    yield { path: ['auth'], message };
+  }
 }
 
 /** Rejects a name such as `shop-internal`, whose Secret `shop-internal-auth` is also a Secret of the topology `shop`. */

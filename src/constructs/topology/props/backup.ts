@@ -19,6 +19,7 @@ import { count, flag, listOf, required, text, textsByName, type ValueKind } from
 import { isWithin, objectNameRules, type Violation, violation } from '../../schema/violation.js';
 import type { ExternalSettings } from './external.js';
 import { egressRule } from './kubernetes.js';
+import { annotationRules, labelRules } from './naming.js';
 
 /** The settings that pods need to access the bucket or PVC with the backups. */
 export interface BackupStoreOptions {
@@ -396,6 +397,8 @@ function* locationRules(location: BackupLocation, prop: string, key: string): Ge
   yield* objectNameRules([prop, 'config'], config, 'a Secret');
   yield* objectNameRules([prop, 'claim'], claim, 'a PersistentVolumeClaim');
   yield* objectNameRules([prop, 'serviceAccount', 'name'], serviceAccount?.name, 'a ServiceAccount');
+  yield* annotationRules([prop, 'serviceAccount', 'annotations'], serviceAccount?.annotations ?? {});
+  yield* labelRules([prop, 'serviceAccount', 'podLabels'], serviceAccount?.podLabels ?? {});
   if (serviceAccount?.name !== undefined && serviceAccount.annotations) {
     const message = `'${prop}.serviceAccount.annotations' must not be combined with 'name'. Annotate the existing ServiceAccount yourself. The manifests do not change an existing ServiceAccount.`;
     yield { path: [prop, 'serviceAccount', 'annotations'], message };

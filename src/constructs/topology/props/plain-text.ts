@@ -1,5 +1,8 @@
+import { isIP } from 'node:net';
 import type { Violation } from '../../schema/violation.js';
 import type { AccessSettings } from './access.js';
+import type { ExternalSettings } from './external.js';
+import type { NamingSettings } from './naming.js';
 import type { StandbySettings } from './standby.js';
 import type { TlsSettings } from './tls.js';
 
@@ -16,7 +19,9 @@ export function mayBeExposed({ tls, allowPlainText = false }: TlsSettings): bool
   return allowPlainText || (tls !== undefined && tls.transition === undefined);
 }
 
-export function* plainTextRules(settings: TlsSettings & AccessSettings & StandbySettings): Generator<Violation> {
+export function* plainTextRules(
+  settings: TlsSettings & AccessSettings & StandbySettings & ExternalSettings & NamingSettings,
+): Generator<Violation> {
   const { tls, allowPlainText, access, standbyOf } = settings;
   const refusal = (path: string[], fix: string): Violation => ({
     path,
@@ -31,4 +36,26 @@ export function* plainTextRules(settings: TlsSettings & AccessSettings & Standby
   } else if (standbyOf && !standbyOf.tls && !allowPlainText) {
     yield refusal(['standbyOf'], "Set 'standbyOf.tls'");
   }
+  for (const prop of ['migrateFrom', 'migrateTo'] as const) {
+    const other = settings[prop];
+    if (!other || other.tls || allowPlainText) continue;
+    const addresses = other.server === undefined ? other.sentinels : [other.server];
+    const outside = addresses.find((address) => !isInCluster(address, settings.clusterDomain));
+    if (outside === undefined) continue;
+    yield refusal(
+      [prop],
+      `If ${outside} is in the cluster, write it as SERVICE.NAMESPACE.svc. Otherwise, set '${prop}.tls'`,
+    );
+  }
+}
+
+/** Matches the usual top-level domains, which tell a host such as `redis.internal` from `SERVICE.NAMESPACE`. */
+const TOP_LEVEL_DOMAIN = /\.(com|net|org|io|cloud|internal|intranet|corp|home|lan|local|localdomain|example)$/;
+
+/** Whether an address, with an optional port, is certain to stay in the cluster. A token or an IP address may lead anywhere. */
+function isInCluster(address: string, clusterDomain: string): boolean {
+  const host = address.toLowerCase().replace(/:[^:\]]*$/, '');
+  if (host.endsWith('.svc') || host.endsWith(`.svc.${clusterDomain.toLowerCase()}`)) return true;
+  if (isIP(host) !== 0) return host.startsWith('127.');
+  return /^[-a-z0-9]+(\.[-a-z0-9]+)?$/.test(host) && !TOP_LEVEL_DOMAIN.test(host);
 }

@@ -24,7 +24,7 @@ export interface TlsProps {
   readonly tls?: Tls;
   /**
    * Allows passwords and data to leave the cluster unencrypted: through a LoadBalancer or NodePort Service,
-   * `access.external` or `standbyOf`. Set it only if that network is private or encrypted, such as a VPN.
+   * `access.external`, `standbyOf`, or a migration with a host outside the cluster. Set it only if that network is private or encrypted, such as a VPN.
    * @default false
    */
   readonly allowPlainText?: boolean;

@@ -23,10 +23,8 @@ export const PHPREDIS = String(spawnSync('php', ['-r', "echo phpversion('redis')
 const CONNECT_PREDIS = `
 require '${PREDIS}';
 Predis\\Autoloader::register();
-function connect(array $servers) {
-  $options = $servers['options'] ?? [];
-  unset($servers['options']);
-  return new Predis\\Client($servers, $options);
+function connect(array $server) {
+  return new Predis\\Client($server);
 }`;
 
 const CONNECT_PHPREDIS = `
@@ -38,14 +36,6 @@ function connect(array $server) {
 }`;
 
 const plainSnippet = () => snippetOf('php', (text) => text.includes("env('REDIS_HOST')"));
-
-/** Returns the Predis snippet as a program. */
-export const inPhp = (path?: string): Counting =>
-  asLaravel(
-    snippetOf('php', (text) => text.includes("'client' => 'predis'")),
-    CONNECT_PREDIS,
-    path,
-  );
 
 /** Returns the snippet that does not use Sentinel as a program with Predis. */
 export const inPlainPhp = (path?: string): Counting => asLaravel(plainSnippet(), CONNECT_PREDIS, path);

@@ -12,6 +12,7 @@ import { withAlertTable } from '../../../../tools/docs/alerts.js';
 import { anchorsOf, read } from '../../../repository/docs/support/pages.js';
 import { observedState } from '../../../support/agent/observed-state.js';
 import { WORKLOAD } from '../../../support/agent/workload.js';
+import { SCRAPED } from '../scraped.js';
 import { synth } from '../synth.js';
 import { alertsOf, dashboardOf, dashboardQueries, MONITORED, metricsIn } from './support/monitored-topology.js';
 
@@ -197,6 +198,7 @@ describe('the PrometheusRule', () => {
     const props: RedisSentinelProps = {
       ...MONITORED,
       failover: { downAfter: Duration.seconds(downAfter) },
+      network: SCRAPED,
       metrics: { rules: true, monitor: { interval: Duration.seconds(interval) } },
     };
     const timeOf = (name: string) => alertsOf(props).find(({ alert }) => alert === `RedisSentinel${name}`)?.for;
@@ -204,7 +206,7 @@ describe('the PrometheusRule', () => {
   });
 
   it('is not created by default', () => {
-    expect(synth({ metrics: { monitor: {} } }).all('PrometheusRule')).toEqual([]);
+    expect(synth({ network: SCRAPED, metrics: { monitor: {} } }).all('PrometheusRule')).toEqual([]);
   });
 
   it('rejects a runbook URL with an anchor', () => {

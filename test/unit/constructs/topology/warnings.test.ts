@@ -5,22 +5,29 @@ import { folderWith, run } from '../../cli/command.js';
 
 const MONITOR = 'metrics: { monitor: true }\n';
 
-test.each(['validate', 'synth'])('%s warns if the NetworkPolicy blocks Prometheus', (command) => {
-  const { status, stderr } = run([command, 'cache.yaml'], { cwd: folderWith({ 'cache.yaml': MONITOR }) });
-  expect(status).toBe(0);
-  expect(stderr).toMatch(/^warning: cache\.yaml: .*blocks Prometheus.*network: \{ metrics: /m);
+const BALANCER = 'access: { master: { type: LoadBalancer } }\nallowPlainText: true\n';
+const TAILSCALE = BALANCER.replace('LoadBalancer', 'LoadBalancer, loadBalancerClass: tailscale');
+const SOME_PODS = 'network: { from: [{ podSelector: {} }] }';
+
+test.each(['validate', 'synth'])('%s prints warnings', (command) => {
+  const cwd = folderWith({ 'cache.yaml': 'redisConfig: { hzz: 1 }' });
+  expect(run([command, 'cache.yaml'], { cwd })).toMatchObject({
+    status: 0,
+    stderr: expect.stringMatching(/^warning: cache\.yaml: redisConfig/m),
+  });
 });
 
 test.each([
-  ['network: open', 1],
-  ['network: none', 0],
-  ['network: { metrics: { namespaces: [monitoring] } }', 0],
-])('a monitor with `%s` has %i warnings', (network, count) => {
-  expect(topologyWarnings(parseTopology('cache.yaml', MONITOR + network).props)).toHaveLength(count);
+  [MONITOR, 'blocks Prometheus'],
+  [`${MONITOR}network: open`, 'blocks Prometheus'],
+  [BALANCER, "'access.master' is a LoadBalancer, but"],
+  [TAILSCALE, "'access.master' is a LoadBalancer, but"],
+  [`access: { read: { type: NodePort } }\nallowPlainText: true\n${SOME_PODS}`, "'access.read' is a NodePort, but"],
+])('%j is refused, because the NetworkPolicy would block it', (text, message) => {
+  expect(() => parseTopology('cache.yaml', text)).toThrow(message);
 });
 
 const backup = (keys: string) => `backup: { to: s3:a, ${keys} }`;
-const BALANCER = 'access: { master: { type: LoadBalancer } }\nallowPlainText: true';
 
 test.each([
   [
@@ -35,11 +42,6 @@ test.each([
     /activedefrag can crash redis with ioThreads/,
   ],
   ['redisConfig: { activedefrag: true }\nengine: { redis: "7.4.7" }', /activedefrag can crash redis before 8\.2\.2/],
-  [BALANCER, /access\.master is a LoadBalancer, but .* blocks clients outside the cluster/],
-  [
-    'access: { read: { type: NodePort } }\nnetwork: { from: [{ podSelector: {} }] }\nallowPlainText: true',
-    /access\.read is a NodePort/,
-  ],
   [backup('schedule: "* 3 * * *"'), /backup\.schedule .* write '0 3 \* \* \*'/],
   [backup('schedule: "@daily", restoreTest: "*/5 5 * * 0"'), /backup\.restoreTest .* write '0 5 \* \* 0'/],
 ])('warns about %j', (text, expected) => {
@@ -53,6 +55,8 @@ test.each([
   'profile: cache\nmaxmemoryPolicy: allkeys-lfu',
   `${BALANCER}\nnetwork: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }`,
   `${BALANCER}\nnetwork: open`,
+  TAILSCALE + SOME_PODS,
+  `${MONITOR}network: none`,
   backup('schedule: "*/15 9-17 * * *"'),
 ])('does not warn about %j', (text) => {
   expect(topologyWarnings(parseTopology('cache.yaml', text).props)).toEqual([]);

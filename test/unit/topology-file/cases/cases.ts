@@ -1,4 +1,5 @@
 import { REDIS_VERSION } from '../../../../src/contract/versions/images.js';
+import { SCRAPED_YAML } from '../../constructs/scraped.js';
 import type { Inspection } from './inspect.js';
 
 /** A real configuration from a public repository, expressed as a topology file. */
@@ -11,7 +12,8 @@ export interface Case {
   readonly expected: unknown;
 }
 
-const EXPORTER = 'metrics: { exporter: true, monitor: { kind: ServiceMonitor, interval: 30s } }\n';
+const MONITOR = 'metrics: { exporter: true, monitor: { kind: ServiceMonitor, interval: 30s } }\n';
+const EXPORTER = MONITOR + SCRAPED_YAML;
 /** Extracts the exporter command and the scraped endpoints. */
 const scraped = ({ all, pod }: Inspection) => ({
   exporter: pod.containers[1]?.command[0],
@@ -136,7 +138,7 @@ images: { redis: ghcr.io/bingo/redis:latest }
 masterName: bingo
 quorum: 3
 metrics: { exporter: true, monitor: { kind: ServiceMonitor, labels: { release: prometheus } } }
-`,
+${SCRAPED_YAML}`,
     found: ({ redis, sentinel, env, all }) => [
       redis.image,
       sentinel.image,
@@ -203,10 +205,10 @@ auth: none
 masterName: primary
 spread: required
 resources: { sentinel: { cpu: 50m, memory: 128Mi }, exporter: { cpu: 20m } }
-network: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }
+network: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }], metrics: { namespaces: [monitoring] } }
 allowPlainText: true
 access: { external: { host: redis.example.com, firstPort: 6379, type: LoadBalancer, loadBalancerClass: tailscale, annotations: { tailscale.com/expose: "true" } } }
-${EXPORTER}`,
+${MONITOR}`,
     found: (look) => [
       look.conf.filter((line) => /^(maxmemory|appendonly) /.test(line)),
       look.claim.spec.storageClassName,

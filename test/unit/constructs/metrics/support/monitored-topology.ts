@@ -9,6 +9,7 @@ import {
   SharedMonitoring,
   Tls,
 } from '../../../../../src/index.js';
+import { SCRAPED } from '../../scraped.js';
 import { type PlainObject, synth } from '../../synth.js';
 
 /** A topology with the features that enable the optional alerts and panels. */
@@ -20,6 +21,7 @@ export const MONITORED: RedisSentinelProps = {
   tls: Tls.fromSecret(),
   auth: Auth.fromSecret(undefined, { users: [{ name: 'shop' }] }),
   backup: { schedule: '0 3 * * *', to: 's3:bucket', continuous: true },
+  network: SCRAPED,
   metrics: {
     exporter: true,
     monitor: { kind: 'PodMonitor', interval: Duration.seconds(30) },
