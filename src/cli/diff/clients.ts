@@ -213,11 +213,11 @@ function userChange({ before, after }: DiffSides): string | RuleFinding {
   return { message, overlap: { outcome: 'outage', message: 'Logins fail until all pods are replaced', advice: steps } };
 }
 
-function userListOf(topology: TopologyManifest): UserList | undefined {
+export function userListOf(topology: TopologyManifest): UserList | undefined {
   return JSON.parse(topology.configuration(USER_LIST_KEY).join('') || 'null') ?? undefined;
 }
 
-function isDefaultDisabled(topology: TopologyManifest): boolean {
+export function isDefaultDisabled(topology: TopologyManifest): boolean {
   const list = userListOf(topology);
   // A running topology from an earlier release has no such list.
   return list

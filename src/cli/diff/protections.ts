@@ -9,6 +9,7 @@ import { topologyOf } from '../../contract/names.js';
 import { containersOf, podSpecsIn, variableOf } from '../shared/kubernetes.js';
 import { listed } from '../shared/phrases.js';
 import { TLS_STAGES } from '../shared/stages.js';
+import { isDefaultDisabled, userListOf } from './clients.js';
 import type { DiffSides, Fact } from './finding.js';
 import { newOpenings } from './network-openings.js';
 import { inventoryOf } from './objects.js';
@@ -93,13 +94,19 @@ function encryption(topology: TopologyManifest): Strengths {
 
 function authentication(topology: TopologyManifest): Strengths {
   const password = topology.setting('PASSWORD_FILE');
+  const limits = (userListOf(topology)?.users ?? []).flatMap(({ name, rules }) => [
+    [`the user ${name} can read all keys`, !/(^| )(%RW?)?~\*( |$)/.test(rules)],
+    [
+      `the user ${name} gets administrative commands`,
+      !/\+@(all|admin|dangerous)(?!.* -@(all|admin|dangerous))/.test(rules),
+    ],
+  ]);
   return {
     'the servers require no password': password !== 'none',
     'the Sentinels require no password': (topology.setting('SENTINEL_PASSWORD_FILE') ?? password) !== 'none',
     'the manifests contain the password': !inventoryOf(topology.objects).some((name) => name.startsWith('Secret ')),
-    'the default user can log in again': topology
-      .configuration('users.acl')
-      .some((line) => line.startsWith('user default off')),
+    'the default user can log in again': isDefaultDisabled(topology),
+    ...Object.fromEntries(limits),
   };
 }
 

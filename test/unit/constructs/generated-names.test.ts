@@ -1,12 +1,13 @@
+import { ApiObject, Testing } from 'cdk8s';
 import { expect, test } from 'vitest';
 import { generatedSecrets } from '../../../src/cli/diff/secrets.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { OWNER_KEY } from '../../../src/contract/names.js';
-import { Auth } from '../../../src/index.js';
+import { Auth, RedisSentinel, Tls } from '../../../src/index.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { TopologyFileError } from '../../../src/topology-file/problem.js';
 import { everyFeature } from '../../support/every-feature.js';
-import { synth } from './synth.js';
+import { type PlainObject, synth } from './synth.js';
 
 /** Returns the kind and name of each object of the topologies with every feature, and of each Secret that they create. */
 function namesOf(topology: string): Set<string> {
@@ -67,4 +68,38 @@ test.each([
 ])('the user %j does not get a Secret key that holds something else', (user) => {
   const backup = { schedule: '@daily', to: 's3:a' };
   expect(() => synth({ backup, auth: Auth.generated({ users: [user] }) })).toThrow(/own Secret key|Use two Secrets/);
+});
+
+test.each([
+  ['two users in two containers', 'shop', 'second'],
+  ['two users in one container', 'shop', 'first'],
+  ['shop and shop-tls', 'shop-tls', 'second'],
+  ['shop and shop-tls in one container', 'shop-tls', 'first'],
+  ['shop and shop-user', 'shop-user', 'second'],
+])('in one pod, %s each get their own password', (_, otherName, container) => {
+  const chart = Testing.chart();
+  const users = ['a', 'b'].map((name) => ({ name, keys: [`${name}:*`] }));
+  const create = (name: string) =>
+    new RedisSentinel(chart, name, { name, auth: Auth.generated({ users }), tls: Tls.fromSecret() });
+  const shop = create('shop');
+  const spec = { template: { spec: { containers: [{ name: 'first' }, { name: 'second' }] } } };
+  const app = new ApiObject(chart, 'app', { apiVersion: 'apps/v1', kind: 'Deployment', spec });
+  shop.bind(app, { user: 'a' });
+  (otherName === 'shop' ? shop : create(otherName)).bind(app, { user: 'b', container, prefix: 'OTHER' });
+
+  const { containers, volumes } = app.toJson().spec.template.spec;
+  const sourceOf = (name: string, variable: string) => {
+    const { env, volumeMounts } = containers.find((one: PlainObject) => one.name === name);
+    const { value } = env.find((one: PlainObject) => one.name === variable);
+    const mounts = volumeMounts.filter(({ mountPath }: PlainObject) => value.startsWith(`${mountPath}/`));
+    const mounted = volumes.filter((volume: PlainObject) =>
+      mounts.some((mount: PlainObject) => mount.name === volume.name),
+    );
+    expect(mounts).toHaveLength(1);
+    return mounted.map(({ secret }: PlainObject) => `${secret.secretName}/${secret.items[0].key}`);
+  };
+  expect(sourceOf('first', 'REDIS_PASSWORD_FILE')).toEqual(['shop-auth/a']);
+  expect(sourceOf('first', 'REDIS_CA_FILE')).toEqual(['shop-tls/ca.crt']);
+  expect(sourceOf(container, 'OTHER_PASSWORD_FILE')).toEqual([`${otherName}-auth/b`]);
+  expect(new Set(volumes.map(({ name }: PlainObject) => name)).size).toBe(volumes.length);
 });

@@ -6,6 +6,7 @@ import { changed, objectsOf } from './topologies.js';
 
 const ASYNC = 'profile: async\n';
 const backup = (more = '', schedule = '0 3 * * *') => `backup: { schedule: "${schedule}", to: s3:a, ${more} }`;
+const user = (more: string) => `auth: { generated: {}, users: [{ name: a, ${more} }] }`;
 const from = (cidr: string) => `network: { from: [{ ipBlock: { cidr: ${cidr} } }] }\n`;
 const balancer = (ranges: string) =>
   `tls: { secret: {} }\nnetwork: open\naccess: { master: { type: LoadBalancer, loadBalancerSourceRanges: [${ranges}] } }`;
@@ -27,6 +28,8 @@ test.each([
   ['', 'auth: none', 'the servers require no password'],
   ['', 'auth: { literal: x }\nallowInsecureAuth: true', 'contain the password'],
   ['auth: { generated: {}, users: [{ name: a }] }', '', 'the default user can log in'],
+  [user('keys: ["a:*"]'), user(''), 'the user a can read all keys'],
+  [user(''), user('commands: ["+@all"]'), 'the user a gets administrative commands'],
   ['', ASYNC, 'can lose acknowledged writes'],
   [ASYNC, `${ASYNC}persistence: none`, 'no volumes'],
   [ASYNC, `${ASYNC}persistence: { snapshots: {} }`, 'no append-only file'],
@@ -58,6 +61,7 @@ const WEAKER_IF_SET = [
 ];
 /** The keys whose example adds a protection. */
 const WEAKER_IF_REMOVED = [
+  'auth.users.keys',
   ...[
     'access.external.loadBalancerSourceRanges',
     'access.master.loadBalancerSourceRanges',
