@@ -239,7 +239,7 @@ export class ClientAccess {
     const user = userOf(this.facts, options.user);
     if (!user || this.userSecrets !== 'own' || options.secret !== undefined) return;
     const secret = { secretName: userSecretName(topology, user.name), items: [{ key: OWNER_KEY, path: 'topology' }] };
-    const volume = this.volumeOf({ name: `redis-sentinel-${topology}-user`, secret });
+    const volume = this.volumeOf({ name: `redis-user-${topology}`, secret });
     container.mount(`/etc/redis-sentinel/${topology}.user`, volume, { readOnly: true });
   }
 

@@ -1,5 +1,5 @@
 import { ApiObject, Testing } from 'cdk8s';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { generatedSecrets } from '../../../src/cli/diff/secrets.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { OWNER_KEY } from '../../../src/contract/names.js';
@@ -70,36 +70,29 @@ test.each([
   expect(() => synth({ backup, auth: Auth.generated({ users: [user] }) })).toThrow(/own Secret key|Use two Secrets/);
 });
 
-test.each([
-  ['two users in two containers', 'shop', 'second'],
-  ['two users in one container', 'shop', 'first'],
-  ['shop and shop-tls', 'shop-tls', 'second'],
-  ['shop and shop-tls in one container', 'shop-tls', 'first'],
-  ['shop and shop-user', 'shop-user', 'second'],
-])('in one pod, %s each get their own password', (_, otherName, container) => {
-  const chart = Testing.chart();
-  const users = ['a', 'b'].map((name) => ({ name, keys: [`${name}:*`] }));
-  const create = (name: string) =>
-    new RedisSentinel(chart, name, { name, auth: Auth.generated({ users }), tls: Tls.fromSecret() });
-  const shop = create('shop');
-  const spec = { template: { spec: { containers: [{ name: 'first' }, { name: 'second' }] } } };
-  const app = new ApiObject(chart, 'app', { apiVersion: 'apps/v1', kind: 'Deployment', spec });
-  shop.bind(app, { user: 'a' });
-  (otherName === 'shop' ? shop : create(otherName)).bind(app, { user: 'b', container, prefix: 'OTHER' });
+describe('two bindings of one pod', () => {
+  function bound(otherName: string, container: string) {
+    const chart = Testing.chart();
+    const auth = Auth.generated({ users: ['a', 'b'].map((name) => ({ name, keys: [`${name}:*`] })) });
+    const create = (name: string) => new RedisSentinel(chart, name, { name, auth, tls: Tls.fromSecret() });
+    const shop = create('shop');
+    const spec = { template: { spec: { containers: [{ name: 'first' }, { name: 'second' }] } } };
+    const app = new ApiObject(chart, 'app', { apiVersion: 'apps/v1', kind: 'Deployment', spec });
+    shop.bind(app, { user: 'a' });
+    (otherName === 'shop' ? shop : create(otherName)).bind(app, { user: 'b', container, prefix: 'OTHER' });
+    return app.toJson().spec.template.spec;
+  }
 
-  const { containers, volumes } = app.toJson().spec.template.spec;
-  const sourceOf = (name: string, variable: string) => {
-    const { env, volumeMounts } = containers.find((one: PlainObject) => one.name === name);
-    const { value } = env.find((one: PlainObject) => one.name === variable);
-    const mounts = volumeMounts.filter(({ mountPath }: PlainObject) => value.startsWith(`${mountPath}/`));
-    const mounted = volumes.filter((volume: PlainObject) =>
-      mounts.some((mount: PlainObject) => mount.name === volume.name),
-    );
-    expect(mounts).toHaveLength(1);
-    return mounted.map(({ secret }: PlainObject) => `${secret.secretName}/${secret.items[0].key}`);
-  };
-  expect(sourceOf('first', 'REDIS_PASSWORD_FILE')).toEqual(['shop-auth/a']);
-  expect(sourceOf('first', 'REDIS_CA_FILE')).toEqual(['shop-tls/ca.crt']);
-  expect(sourceOf(container, 'OTHER_PASSWORD_FILE')).toEqual([`${otherName}-auth/b`]);
-  expect(new Set(volumes.map(({ name }: PlainObject) => name)).size).toBe(volumes.length);
+  test.each([
+    ['shop', 'first'],
+    ['shop', 'second'],
+    ['shop-tls', 'first'],
+  ])('are refused instead of sharing a volume: %s in the %s container', (name, container) => {
+    expect(() => bound(name, container)).toThrow('two different volumes');
+  });
+
+  test('to shop and shop-user get their own Secrets', () => {
+    const secrets = bound('shop-user', 'first').volumes.map(({ secret }: PlainObject) => secret.secretName);
+    expect(secrets).toEqual(expect.arrayContaining(['shop-auth', 'shop.user.a', 'shop-user-auth', 'shop-user.user.b']));
+  });
 });

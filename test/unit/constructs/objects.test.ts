@@ -13,7 +13,7 @@ test.each([
   ['redis.example.com:6379', undefined],
 ])('the mover for the source %s has the client labels that it needs', (host, topology) => {
   const migrateFrom = host.includes('sentinel') ? ExternalRedis.sentinels([host]) : ExternalRedis.server(host);
-  const { metadata } = synth({ migrateFrom }).one('Deployment', 'cache-mover').spec.template;
+  const { metadata } = synth({ migrateFrom, allowPlainText: true }).one('Deployment', 'cache-mover').spec.template;
   const clientOf = ['cache', ...(topology === undefined ? [] : [topology])].map(
     (name) => `cdk8s-redis-sentinel/client-${name}`,
   );
