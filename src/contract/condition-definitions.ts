@@ -113,7 +113,7 @@ const DEFINITIONS: Record<ConditionType, ConditionDefinition> = {
     causes: ['MemoryNearLimit'],
     summary: 'rejects writes, because its memory is full',
     description: 'The master has reached maxmemory, and rejects writes with OOM.',
-    fix: 'Raise `memory`, delete keys, or allow eviction with `maxmemoryPolicy`. For details, run cdkrs diagnose',
+    fix: 'Raise `memory`. Delete or evict keys only if you can afford to lose them. For details, run cdkrs diagnose',
   },
   ClientLimitReached: {
     severity: 'critical',

@@ -11,7 +11,7 @@ export const pinnedVersion = (name: string) =>
   new RegExp(`^${name}==(.+)$`, 'm').exec(sourceOf('python/requirements.txt'))?.[1];
 
 /** Installs python/requirements.txt, and returns its folder. */
-function currentPackages(): Promise<string> {
+export function currentPackages(): Promise<string> {
   const install = [PYTHON, '-m', 'pip', 'install', '--target=.', '--requirement=requirements.txt'];
   return built({ 'requirements.txt': sourceOf('python/requirements.txt') }, install);
 }
