@@ -28,11 +28,12 @@ it.runIf(hasOpenssl())('a session with TLS needs no IP address in the certificat
   const rehearsal = await rehearsed({ tls: Tls.fromSecret() }, { named: true });
   rehearsal.renewCertificate(new NamesOnlyAuthority());
   rehearsal.start();
-  const master = await rehearsal.healthy();
-  expect([session(rehearsal, master, 'redis', 'PING'), session(rehearsal, master, 'sentinel', 'PING')]).toEqual([
-    'PONG',
-    'PONG',
-  ]);
+  // The rehearsal's own health check dials IP addresses.
+  for (const part of ['redis', 'sentinel'] as const) {
+    await expect
+      .poll(() => session(rehearsal, 'cache-0', part, 'PING'), { timeout: 45_000, interval: 1000 })
+      .toBe('PONG');
+  }
 });
 
 it('a session cannot start a failover that loses writes', async () => {
