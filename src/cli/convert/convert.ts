@@ -7,7 +7,7 @@ import { clientLabels, objectNames } from '../../contract/names.js';
 import { listed } from '../shared/phrases.js';
 import { escapeControls, wrapped } from '../shared/terminal.js';
 import { type KeyPath, TopologyDraft } from './draft.js';
-import { keepProtections } from './protections.js';
+import { formatOf, keepProtections } from './protections.js';
 import { shape } from './shape.js';
 import { fullnameOf, type SourceFile, sourceOf } from './source.js';
 import { type SentinelLogin, type ServiceTarget, walk } from './source-format.js';
@@ -70,7 +70,7 @@ export function convert(text: string, name: string, from?: string, section?: str
   // This profile accepts every layout, so no setting is dropped because of the profile. See `chooseProfile()`.
   draft.setDefault('profile', 'async');
   if (source.namespace !== undefined) draft.setDefault('namespace', source.namespace);
-  const leaves = walk(source.values, source.format, draft);
+  const leaves = walk(source.values, formatOf(source), draft);
   const plain = draft.get('$plainPassword');
   source.format.prepare(draft);
   keepProtections(draft, source);

@@ -2,6 +2,7 @@
 
 import type { TopologyDraft } from './draft.js';
 import type { SourceFile } from './source.js';
+import type { SourceFormat } from './source-format.js';
 
 /** The temporary values with which a format's `prepare` turns a protection off, and the keys that could turn it on. */
 const DEFAULTS = [
@@ -14,10 +15,18 @@ const DEFAULTS = [
   { off: '$noVolume', key: 'persistence', what: 'volume', pattern: /persist|storage|volumeClaim/i },
 ] as const;
 
+/** Matches the keys that turn a password or the volumes on or off. */
+const SWITCH = /^(auth|\w+\.enabled)$/;
 /** Matches the keys of other components than the servers. */
 const OTHER_COMPONENT = /(^|\.)(sentinel|haproxy|exporter|redisExporter|metrics)\b|^RedisSentinel\b/;
 /** Matches the reasons for which a key that is not converted certainly changes nothing. */
 const NO_EFFECT = /^(not needed|unchanged)|so the key had no effect$/;
+
+/** Returns the format by which to read the values. If they are partial, a section without `enabled` may be on. */
+export function formatOf({ format, isPartial }: SourceFile): SourceFormat {
+  const mayBeOn = (section: string) => isPartial && ['auth', 'persistence', 'dataStorage'].includes(section);
+  return { ...format, offByDefault: format.offByDefault.filter((section) => !mayBeOn(section)) };
+}
 
 /**
  * Keeps the password, the volumes and TLS if a key that was not understood may turn them on.
@@ -34,7 +43,8 @@ export function keepProtections(draft: TopologyDraft, { format, isGuess, isParti
         `These values may be ${format.title}, which has no ${what} by default. If so, use --from ${format.id}. Otherwise, write the topology by hand, starting with the command init.`,
       );
     }
-    const cause = isPartial ? "the release's other values" : unclear.find((one) => pattern.test(one));
+    const isSwitchedOff = [...draft.taken.keys()].some((one) => SWITCH.test(one) && pattern.test(one));
+    const cause = isPartial && !isSwitchedOff ? 'values outside this file' : unclear.find((one) => pattern.test(one));
     if (cause === undefined) continue;
     draft.drop(off);
     draft.notes.push(

@@ -35,7 +35,7 @@ export interface SourceFile {
   readonly others: ReadonlyMap<string, string>;
   /** Whether the format is only the most likely one, because neither a key nor the user has identified it. */
   readonly isGuess?: boolean;
-  /** Whether a release takes more values from other files or objects. */
+  /** Whether the chart gets more values: from a parent chart's defaults, or from a release's other files or objects. */
   readonly isPartial?: boolean;
 }
 
@@ -151,9 +151,9 @@ function fromRelease(
   return {
     ...source,
     release: releaseName,
-    isPartial: /"(valuesFrom|valuesFiles|valueFiles|parameters)":\[[^\]]/.test(
-      JSON.stringify({ ...spec, values: undefined }),
-    ),
+    isPartial:
+      source.isPartial ||
+      /"(valuesFrom|valuesFiles|valueFiles|parameters)":\[[^\]]/.test(JSON.stringify({ ...spec, values: undefined })),
     namespace: release.kind === 'HelmRelease' ? namespace : undefined,
     others,
   };
@@ -221,7 +221,12 @@ function fromValues(objects: readonly Values[], { from, section }: SourceOptions
     for (const key of keysOutside(top, best.below))
       others.set(key, 'this key belongs to the parent chart, not to Redis');
   }
-  return { ...best, others, isGuess: from === undefined && !isIdentified(best) && likely !== REDIS_HA.id };
+  return {
+    ...best,
+    others,
+    isPartial: best.below !== '' && best.format !== ARGO_CD,
+    isGuess: from === undefined && !isIdentified(best) && likely !== REDIS_HA.id,
+  };
 }
 
 /** Whether another section could hold the values instead of the best candidate's. */

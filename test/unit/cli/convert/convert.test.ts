@@ -177,6 +177,14 @@ describe('a guess never drops a password or a volume', () => {
     expect(convert(VALKEY + other, 'cache', undefined, 'redis').topology).toMatchObject(KEPT);
   });
 
+  test("if the parent chart's defaults may turn them on", () => {
+    expect(convert(VALKEY.replaceAll('enabled: true, ', ''), 'cache').topology).toMatchObject(KEPT);
+    const { auth, persistence } = convert('redis: { valkeyLogLevel: debug }', 'cache').topology;
+    expect([auth, persistence]).toEqual([{ secret: {} }, undefined]);
+    const off = convert(VALKEY.replaceAll('true', 'false'), 'cache').topology;
+    expect(off).toMatchObject({ auth: 'none', persistence: 'none' });
+  });
+
   test.each(['replicas: 3', 'extraConfig: hz 20', 'redis: { replicas: 3 }'])(
     'if %j fits several charts, convert asks',
     (text) => {
