@@ -22,7 +22,9 @@ export function withDiffOutput(page: string, example: string, cli: string): stri
   try {
     mkdirSync(join(cwd, 'charts'));
     run('synth', example);
-    return page.replace(DIFF_OUTPUT, () => run('diff', example.replace('memory: 1Gi', 'memory: 2Gi')));
+    const output = run('diff', example.replace('memory: 1Gi', 'memory: 2Gi'));
+    // The hashes change with every change to a program.
+    return page.replace(DIFF_OUTPUT, () => output.replaceAll(/-[0-9a-f]{8}\b/g, '-<hash>'));
   } finally {
     rmSync(cwd, { recursive: true });
   }

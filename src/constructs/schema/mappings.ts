@@ -233,7 +233,8 @@ export function pathsOf(entries: AnyEntries, above: readonly string[] = []): str
 
 /**
  * Returns the correct path for a key that the user put in the wrong place, or undefined if no valid key has that name.
- * If several paths qualify, the one that shares the longest prefix with `path` wins. Ties go to the shorter path.
+ * If several paths qualify, the one that shares the longest prefix with `path` wins. Then the shorter path wins. A
+ * top-level key such as `replicas` that fits several paths equally gets none.
  */
 export function correctPathOf(entries: AnyEntries, path: readonly string[]): readonly string[] | undefined {
   const key = path.at(-1) ?? '';
@@ -241,8 +242,8 @@ export function correctPathOf(entries: AnyEntries, path: readonly string[]): rea
     const end = other.findIndex((step, i) => step !== path[i]);
     return end < 0 ? other.length : end;
   };
-  const [best] = pathsOf(entries)
+  const [best, second] = pathsOf(entries)
     .filter((other) => sameKey(other.at(-1) ?? '', key))
     .sort((a, b) => shared(b) - shared(a) || a.length - b.length);
-  return best;
+  return path.length === 1 && best?.length === second?.length ? undefined : best;
 }

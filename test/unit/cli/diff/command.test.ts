@@ -141,7 +141,9 @@ describe('diff', () => {
       '--namespace caches get statefulsets,deployments,cronjobs,services,configmaps,networkpolicies,pods -l app.kubernetes.io/name=redis-sentinel -o json',
       'get -f - --ignore-not-found --show-managed-fields -o json',
     ]);
-    expect(standIn.calls[1]?.stdin).not.toContain('"name":"shop-auth"');
+    const fetched: typeof items = JSON.parse(standIn.calls[1]?.stdin ?? '').items;
+    const secrets = fetched.filter(({ kind }) => kind === 'Secret');
+    expect(secrets.map(({ metadata }) => metadata.name)).toEqual(['shop-internal-auth']);
     writeFileSync(join(standIn.folder, 'shop.yaml'), `${text}servers: 5\n`);
     expect((await standIn.run('diff', 'shop.yaml', '--cluster')).status).toBe(1);
   });
