@@ -3,7 +3,7 @@ import { ARCHIVE_PORT } from '../../../src/contract/ports.js';
 import { example, WITH_TOPOLOGY_FILE } from '../../repository/docs/support/examples.js';
 import { check } from '../../support/load/checker.js';
 import { CONFIRMED } from '../../support/shell.js';
-import { redisCli, startRedis } from './examples/support.js';
+import { podIds, redisCli, startRedis } from './examples/support.js';
 import { withDiagnostics } from './support/diagnostics.js';
 import { commandOf, hasHelm, within } from './support/environment.js';
 import { gitops, SyncedRepository, TOOLS, type Tool } from './support/gitops.js';
@@ -116,8 +116,12 @@ async function rotatePassword(repository: SyncedRepository): Promise<void> {
   await shell.until('cdkrs status production', /the old password still works/);
   expect((await logins()).match(/^OK/gm)).toHaveLength(6);
   const reconciling = setInterval(() => void repository.refresh(), 10_000);
+  // The writer's pod has no workload to restart, and reads its password again by itself.
   await shell
-    .must(`${/^old=.*/m.exec(old)}\n${example('docs/day-2.md', 'revoke production')}`, CONFIRMED)
+    .must(
+      `${/^old=.*/m.exec(old)}\n${example('docs/day-2.md', 'revoke production', { '--restart': '--force' })}`,
+      CONFIRMED,
+    )
     .finally(() => clearInterval(reconciling));
   expect((await logins()).match(/WRONGPASS/g)).toHaveLength(6);
 }
@@ -168,6 +172,32 @@ describe.runIf(commandOf('GITOPS'))('with self-heal and pruning (needs GITOPS)',
         });
         await expectOnlyGit(repository);
         expect((await repository.shell.must('kubectl get pvc')).match(/Bound/g)).toHaveLength(5);
+      }),
+    );
+  });
+
+  describe('a change of the users', () => {
+    const withUsers = (users: string) => SMALL.replace('generated: {}', `generated: {}, users: [${users}]`);
+    const SHOP = '{ name: shop, keys: ["shop:*"] }';
+
+    it.concurrent.for(TOOLS)('and its revert replace no pod under %s', long, (tool) =>
+      withRepository(tool, 'users', async (repository) => {
+        const { shell, deployment } = repository;
+        await deploy(repository, withUsers(SHOP));
+        const before = await podIds(deployment);
+        const users = async (expected: RegExp) => {
+          await deployment.hurryKubelets();
+          await shell.until('cdkrs cli production -- ACL USERS | xargs', expected);
+        };
+        await repository.push(withUsers(`${SHOP}, { name: data, keys: ["data:*"] }`));
+        await repository.synced();
+        await shell.must('kubectl wait secret/production.user.data --for=create --timeout=3m');
+        await users(/ data /);
+        await shell.must(example('docs/gitops.md', 'git revert'));
+        await repository.refresh();
+        await repository.synced();
+        await users(/ cli:admin default /);
+        expect(await podIds(deployment)).toEqual(before);
       }),
     );
   });

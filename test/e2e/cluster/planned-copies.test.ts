@@ -57,7 +57,8 @@ it('no planned operation keeps a copy or loses a write', { timeout: (25 + 3 * UP
     await shell.must('kubectl annotate pod load hurry=yes');
     await topology.hurryKubelets();
     await shell.until('cdkrs status cache', /the old password still works/);
-    await shell.must(`echo ${PASSWORD} | cdkrs revoke cache --password-file /dev/stdin --yes`);
+    // The writer reads its password again by itself.
+    await shell.must(`echo ${PASSWORD} | cdkrs revoke cache --password-file /dev/stdin --force --yes`);
   });
   // The second scale-up finds the volumes that the scale-down has left.
   for (const [step, servers] of [5, 3, 5].entries()) {

@@ -24,6 +24,6 @@ it.each([
   await shell.until('cdkrs status cache', /the old password still works/);
   expect(await shell.must(revoke('mistyped'), { failures: [1] })).toContain('another old password');
   expect(await shell.must(revoke(old))).toContain('refuses the password: cache-0, cache-1, cache-2.');
-  expect((await podIds(topology)).filter((id) => before.includes(id))).toEqual([]);
-  expect(await shell.must(revoke(old))).toContain('none was replaced');
+  expect(await podIds(topology)).toEqual(before);
+  expect(await shell.must(revoke(old))).toContain('refuses the password');
 });

@@ -115,7 +115,7 @@ it("a failover restores no permission that only the master's kubelet has removed
 });
 
 it.for(VARIANTS)(
-  'a rejected rule changes nothing, and a new pod starts with the last good rules: $name',
+  'a rejected rule changes nothing, and new pods start with the last good rules: $name',
   async (variant) => {
     const { rehearsal, master, apply, untilTeam, untilAdmitted } = await start(variant, { users: [SHOP, TEAM] });
     const replica = rehearsal.servers.find((pod) => pod !== master) as string;
@@ -129,6 +129,11 @@ it.for(VARIANTS)(
       const { users } = await statusOf(rehearsal, pod);
       expect(users?.rejected).toEqual([{ user: TEAM.name, error: expect.stringContaining("'-flushal'") }]);
     }
+
+    await Promise.all(rehearsal.pods.map((pod) => rehearsal.crashPod(pod)));
+    rehearsal.start();
+    await rehearsal.healthy();
+    await untilTeam('allowed', 'GET', 'team:a');
 
     apply({ users: [{ ...TEAM, keys: ['more:*'] }] });
     await untilTeam('allowed', 'GET', 'more:a');

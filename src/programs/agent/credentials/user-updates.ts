@@ -5,6 +5,7 @@ import type { TaskContext } from '../connections/task-context.js';
 import type { ListedUser } from '../secrets/user-passwords.js';
 import { errorEvent, event } from '../state/events.js';
 import type { PasswordProcess } from '../state/observed-state.js';
+import { readAcceptedRules, writeAcceptedRules } from '../storage/accepted-rules.js';
 import { type AppliedUsers, applyUsers } from './apply-users.js';
 import { SECRET_POLL_MS } from './decide/password.js';
 import { linkTo, processesOf } from './password-rotation.js';
@@ -37,7 +38,18 @@ export class UserUpdates {
   /** A text that changes whenever the processes need an update. */
   private wanted = '';
 
-  constructor(private readonly context: TaskContext) {
+  /** The accepted rules on the volume, as JSON. */
+  private saved: string;
+
+  /** @param enqueueWrite runs a write to the volume after the earlier ones, and logs its error */
+  constructor(
+    private readonly context: TaskContext,
+    private readonly enqueueWrite: (job: () => Promise<void>) => void,
+  ) {
+    const { knownUsers, settings } = context;
+    const accepted = readAcceptedRules(settings.dataDir);
+    this.saved = JSON.stringify(accepted);
+    this.saving(() => knownUsers.merge({ ...knownUsers.shared, accepted }));
     this.exchange = new UserExchange(context);
     this.poll();
   }
@@ -72,6 +84,7 @@ export class UserUpdates {
     if (this.polls.startIfDue(now)) {
       this.poll();
       this.exchange.send();
+      this.saveAcceptedRules();
       for (const [part, attempt] of this.attempts) if (attempt === 'failed') this.attempts.delete(part);
       if (this.context.knownUsers.isDraining && this.drainChecks.startIfDue(now)) void this.checkDrain();
     }
@@ -104,6 +117,14 @@ export class UserUpdates {
     });
     const passwords = userPasswords.users.map(({ id }) => [id, userPasswords.hashesOf(id)]);
     this.wanted = JSON.stringify([knownUsers.list, knownUsers.shared.accepted, passwords]);
+  }
+
+  private saveAcceptedRules(): void {
+    const { knownUsers, settings } = this.context;
+    const { accepted } = knownUsers.shared;
+    if (JSON.stringify(accepted) === this.saved) return;
+    this.saved = JSON.stringify(accepted);
+    this.enqueueWrite(() => writeAcceptedRules(settings.dataDir, accepted));
   }
 
   private async update(part: PasswordProcess): Promise<void> {

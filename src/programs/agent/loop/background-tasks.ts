@@ -81,7 +81,7 @@ export class BackgroundTasks implements PeriodicTask {
       (reason, seenAt) =>
         driver.requestRestart(task, reason, seenAt);
     this.renewal = tlsStore && new CertificateRenewal(context, tlsStore, requestRestartFor('tls'));
-    this.userUpdates = new UserUpdates(context);
+    this.userUpdates = new UserUpdates(context, (job) => executor.enqueueWrite('save-rules', job));
     if (plan.hasSentinel)
       this.staleEntries = new StaleEntriesDriver(new LocalSentinelEntries(context, requestRestartFor('entries')));
     if (plan.hasServer) {
