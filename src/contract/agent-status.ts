@@ -3,7 +3,6 @@ import type { Policy } from './policy.js';
 import type { IncarnationStatus } from './receiving.js';
 import type { ElectedData } from './recovery.js';
 import type { SwitchoverResult } from './switchover.js';
-import type { UsersStatus } from './users.js';
 import type { WorkloadStatus } from './workload.js';
 
 export const AGENT_STATUS_VERSION = 1;
@@ -86,6 +85,18 @@ export interface TopologyStatus {
   readonly servers: Readonly<Record<string, { contact: Contact; info?: ServerInfo; infoAt: number }>>;
   readonly sentinels: Readonly<Record<string, { contact: Contact; view?: MasterView; viewAt: number }>>;
   readonly server: { readonly state: 'absent' | 'waiting' | 'running' };
+}
+
+/** The state of the applications' ACL users in one pod. */
+export interface UsersStatus {
+  /** The `revision` of the last `UserList` that the pod's server and Sentinel have both applied. */
+  readonly revision?: string;
+  /** The users whose new rules the server has rejected. Each keeps its last accepted rules, if it has any. */
+  readonly rejected: readonly { readonly user: string; readonly error: string }[];
+  /** Whether changed rules wait for the end of a migration, because they would make the server writable. */
+  readonly isFenced?: boolean;
+  /** Whether the user `default` is still enabled only because clients have used it recently. */
+  readonly isDraining?: boolean;
 }
 
 export interface PasswordStatus {

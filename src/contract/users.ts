@@ -71,18 +71,6 @@ export interface UserSecretsPlan {
   readonly agents: readonly { readonly host: string; readonly port: number }[];
 }
 
-/** The state of the applications' ACL users in one pod. */
-export interface UsersStatus {
-  /** The `revision` of the last `UserList` that the pod's server and Sentinel have both applied. */
-  readonly revision?: string;
-  /** The users whose new rules the server has rejected. Each keeps its last accepted rules, if it has any. */
-  readonly rejected: readonly { readonly user: string; readonly error: string }[];
-  /** Whether changed rules wait for the end of a migration, because they would make the server writable. */
-  readonly isFenced?: boolean;
-  /** Whether the user `default` is still enabled only because clients have used it recently. */
-  readonly isDraining?: boolean;
-}
-
 /**
  * The commands that only some servers have. A rule that names an unknown command keeps a server from starting, so the
  * agent adds these rules only after it has found the command in the running server.

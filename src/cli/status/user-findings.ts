@@ -1,5 +1,6 @@
+import type { UsersStatus } from '../../contract/agent-status.js';
 import { objectNames } from '../../contract/names.js';
-import { USERS_REVISION_ANNOTATION, type UsersStatus } from '../../contract/users.js';
+import { USERS_REVISION_ANNOTATION } from '../../contract/users.js';
 import { groupBy } from '../shared/collections.js';
 import { findObject } from '../shared/kubernetes.js';
 import type { Finding } from './evaluation.js';

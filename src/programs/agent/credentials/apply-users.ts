@@ -1,5 +1,6 @@
+import type { UsersStatus } from '../../../contract/agent-status.js';
 import { FIELD_TTL_COMMANDS } from '../../../contract/engine/directives.js';
-import { MODULE_LOOKUPS, type UserEntry, type UsersStatus } from '../../../contract/users.js';
+import { MODULE_LOOKUPS, type UserEntry } from '../../../contract/users.js';
 import { USER_PREFIX } from '../../../redis/internal-users.js';
 import { describe, type Reply } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';

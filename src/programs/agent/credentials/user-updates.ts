@@ -1,5 +1,4 @@
-import type { PasswordStatus } from '../../../contract/agent-status.js';
-import type { UsersStatus } from '../../../contract/users.js';
+import type { PasswordStatus, UsersStatus } from '../../../contract/agent-status.js';
 import { Periodic } from '../common/periodic.js';
 import type { TaskContext } from '../connections/task-context.js';
 import type { ListedUser } from '../secrets/user-passwords.js';
