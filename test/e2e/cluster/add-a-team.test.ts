@@ -102,6 +102,7 @@ async function applications() {
     '/python': python,
     '/packages': await currentPackages(),
   };
+  chmodSync(mounts['/packages'], 0o755);
   const commands: Record<string, string[]> = {
     shop: ['node', 'shop.mjs'],
     worker: ['/python/bin/python3.15', 'worker.py'],
