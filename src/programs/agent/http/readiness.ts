@@ -1,4 +1,3 @@
-import { pausesWrites } from '../election/decide/switchover.js';
 import type { Memory } from '../loop/decide/memory.js';
 import type { ObservedState } from '../state/observed-state.js';
 import { hasData, hasReplicated } from '../state/position.js';
@@ -96,7 +95,9 @@ function sentinel({ plan, sentinels }: ObservedState, now: number): string | und
 function master(observed: ObservedState, memory: Memory, now: number): NotReady | undefined {
   const { plan } = observed;
   if (observed.servers.get(plan.me)?.info?.role !== 'master') return certain('the server is a replica');
-  if (pausesWrites(memory.switchover)) return certain('a switchover is in progress');
+  // A proxy closes its connections at once. Until a switchover opens its ballot, replies may still be on their way, and
+  // the reply to a pop is the only copy of its job.
+  if (memory.switchover.stopping) return certain('the server is stopping');
   if (memory.member.isDeposed) return certain('another master is being elected');
   const reported = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
   const required = majority(plan.sentinels.length);

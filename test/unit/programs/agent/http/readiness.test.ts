@@ -121,7 +121,12 @@ describe('readiness', () => {
       { named: [undefined, [ME, 4], undefined] },
       /1 of 3 Sentinels reply, and 2 are required/,
     ],
-    ['master', 'a master in a switchover', { memory: SWITCHING_OVER }, /a switchover is in progress/],
+    [
+      'master',
+      'a master whose last replies before a switchover are on their way',
+      { memory: SWITCHING_OVER },
+      undefined,
+    ],
   ])('for %s: %s', (of, _, input, reason) => {
     const { observed, memory } = observedState(input);
     const why = whyNotReady(of, observed, memory, NOW)?.reason;
@@ -134,7 +139,7 @@ describe('the response to an HAProxy check', () => {
   // Certainty decides whether HAProxy stops sending new connections immediately, or gives the server time.
   it.each<[ReadinessKind, string, StateOverrides, boolean]>([
     ['master', 'a replica', { info: REPLICA }, true],
-    ['master', 'a master in a switchover', { memory: SWITCHING_OVER }, true],
+    ['master', 'a master that stops without a switchover', { memory: { switchover: { stopping: {} } } }, true],
     ['master', 'a sealed master', { memory: { member: { ...newMemory().member, isDeposed: true } } }, true],
     ['master', 'a master that has been replaced', { named: ALL_OTHER }, true],
     ['master', 'a server that refuses connections', { contact: 'refused' }, true],
