@@ -2,7 +2,7 @@ import { type Counting, PAUSE_MS, snippetOf } from '../counting.js';
 import { built, isInstalled, sourceOf } from './built.js';
 import { mainOf, redisPySnippet } from './python.js';
 
-const PYTHON = 'python3.15';
+export const PYTHON = 'python3.15';
 
 export const hasCurrentPython = isInstalled(PYTHON);
 
