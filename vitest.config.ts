@@ -37,7 +37,7 @@ const ISOLATED = 'test/integration/verify/{after-readiness,readiness,drill-fault
  * all CPUs.
  */
 const EXCLUSIVE =
-  'test/e2e/cluster/{add-a-team,any-order,bound-application,charts,clients,cut-faults,degraded-update,diagnose,encrypted,examples/cluster-wide,fragmentation,gitops,leaving,master-service,mover,new-addresses,other-dns,plain-origin,planned-copies,production,renamed,returning-pod,smoke,standby,tls-transition,update}.test.ts';
+  'test/e2e/cluster/{add-a-team,any-order,bound-application,charts,clients,cut-faults,degraded-update,diagnose,encrypted,examples/cluster-wide,fragmentation,gitops,leaving,master-service,mover,new-addresses,other-dns,plain-origin,planned-copies,production,renamed,returning-pod,scaling,smoke,standby,tls-transition,update}.test.ts';
 
 /**
  * The slowest test files. They start first, so that no worker is still busy with one after all others have finished.

@@ -1,0 +1,40 @@
+// @module-tag long
+import { expect, it } from 'vitest';
+import { check } from '../../support/load/checker.js';
+import { objectsOf } from '../../unit/cli/diff/topologies.js';
+import { workspace } from './examples/support.js';
+import { within } from './support/environment.js';
+import { Load } from './support/load.js';
+import type { KubeObject } from './support/objects.js';
+import { RenderedTopology } from './support/rendered-topology.js';
+
+/** The limit of the fault suite for a rolling update, in milliseconds. */
+const MAX_PAUSE_MS = 1000;
+
+it.for(['durable', 'async'])(
+  'scaling to five servers and back is quiet, and each Job passes at once: %s',
+  async (profile) => {
+    const fileOf = (servers: number) =>
+      `profile: ${profile}\nmemory: 256Mi\nservers: ${servers}\nspread: preferred\nverification: true\nauth: { secret: { name: cache-auth } }`;
+    const { topology, shell } = await workspace(`scaling-${profile}`, fileOf(3));
+    await topology.apply();
+    await Promise.all([topology.verified(within(120)), topology.client.start()]);
+    const load = await Load.start(topology.client, 'scaling', { writers: 2 });
+    const windows = [];
+    for (const servers of [5, 3]) {
+      const began = Date.now();
+      await topology.become(RenderedTopology.from(objectsOf(fileOf(servers)) as unknown as KubeObject[], 'scaling'));
+      await topology.verified(within(300));
+      const revisions = (await topology.pods()).map(({ metadata }) => metadata.labels?.['controller-revision-hash']);
+      const updated = await shell.must("kubectl get statefulset cache -o jsonpath='{.status.updateRevision}'");
+      expect(revisions, 'the pods when the Job passed').toEqual(Array(servers).fill(updated));
+      windows.push(load.clock.there(`to ${servers}`, began, Date.now()));
+    }
+    const { acknowledged, lost, outages } = check(await load.stop(), windows);
+    const pauses = outages.map(({ ms }) => Math.round(ms));
+    console.log(`${profile}: ${lost.length} of ${acknowledged} writes lost; longest pauses in ms: ${pauses}`);
+    expect(lost).toEqual([]);
+    expect(Math.max(...pauses)).toBeLessThan(within(MAX_PAUSE_MS));
+    expect(await shell.must('kubectl get pods --field-selector=status.phase=Failed -o name')).toBe('');
+  },
+);
