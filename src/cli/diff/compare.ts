@@ -362,6 +362,7 @@ function orderText(sides: DiffSides): string {
     const { metadata } = sides.after.workload(component) as Workload;
     const remaining = Math.min(sides.before.podsOf(component), sides.after.podsOf(component));
     const pods = Array.from({ length: remaining }, (_, i) => `${metadata.name}-${remaining - 1 - i}`);
+    if (remaining === 1) return `${pods[0]} is replaced`;
     return `${listed(pods)} are replaced in this order, each after the previous pod is ready`;
   });
   return orders.join('. ');

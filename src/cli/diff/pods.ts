@@ -45,12 +45,29 @@ export function podTemplateOf(topology: TopologyManifest, component: Component):
 function replaced(component: Component, sides: DiffSides): string | RuleFinding {
   const [before, after] = [sides.before.workload(component), sides.after.workload(component)] as [Workload, Workload];
   const why = `Changes in the ${component === 'sentinel' ? 'Sentinel' : component} pods: ${listed(causes(before, after, component === 'proxy' ? [] : changedFiles(sides)))}`;
+  if (component === 'server' && sides.before.servers === 1) return { message: why, overlap: onlyServerStops(sides) };
   const risk = component === 'server' && updateRisk(sides.before.objects);
   if (risk) {
     const advice = `First repair the topology, until \`cdkrs status\` reports that it is healthy. See ${DEGRADED_UPDATE_GUIDE}`;
     return { message: why, overlap: { outcome: 'outage', message: risk, advice } };
   }
   return component === 'proxy' ? `The proxies are replaced one at a time, and their clients reconnect. ${why}` : why;
+}
+
+/** Describes the replacement of the pod of a single server, which cannot switch over. */
+function onlyServerStops({ before, after }: DiffSides): RuleFinding['overlap'] {
+  const pod = `${after.name}-0`;
+  if (after.servers > 1)
+    return {
+      outcome: 'interrupted',
+      message: `Writes stop for a few seconds when ${pod} stops, until a new server has taken over with its data`,
+    };
+  if (before.setting('PERSISTENT') !== 'no')
+    return {
+      outcome: 'interrupted',
+      message: `Redis is down until ${pod} has restarted, because it is the only server`,
+    };
+  return { outcome: 'outage', message: `All data is lost, because ${pod} is the only server, and has no volume` };
 }
 
 function resized(before: TopologyManifest, after: TopologyManifest): string | RuleFinding {
@@ -68,6 +85,14 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
   const others = Array.from({ length: Math.abs(to - from) }, (_, i) => `${after.name}-${Math.min(to, from) + i}`);
   if (to > from)
     return `${listed(others)} start ${after.isDurable ? 'as soon as all pods are scheduled' : 'at once'}, and copy the data`;
+  if (to === 1) {
+    return {
+      kind: 'danger',
+      outcome: 'outage',
+      message: `All pods stop at once, and ${after.name}-0 returns alone, possibly without the latest writes`,
+      advice: 'Create a new topology with one server instead, and restore a backup into it if you need the data',
+    };
+  }
   const majority = Math.floor(from / 2) + 1;
   if (to < majority && !after.workload('sentinel')) {
     return {

@@ -99,6 +99,7 @@ class Scenario {
       await keepUntil();
       return;
     }
+    if (this.rehearsal.servers.length === 1) return this.emit('no failover', 'the topology has one server');
     const newMaster = await this.crash(master);
     await this.verify();
     await this.switchOver(newMaster);

@@ -65,6 +65,8 @@ async function revokeInCluster(target: Target, options: RevokeOptions) {
   const isInternal = accepting.some(({ acceptedFor }) => acceptedFor.includes('agent'));
   options.report(`Context: ${await contextOf(kubectl)}. Namespace: ${pods[0]?.namespace}.`);
   if (isInternal) options.report(`This replaces ${namesOf(accepting).join(', ')}.`);
+  if (isInternal && pods.length === 1)
+    options.report('It is the only server, so Redis is down meanwhile. Without persistence, all data is lost.');
   if (options.restarts)
     options.report('This updates the copies of the password, and restarts the workloads that read it.');
   options.report('Clients with the old password are disconnected, and can no longer log in.');

@@ -16,6 +16,11 @@ import type { Observation } from './observation.js';
 
 export const DEGRADED_UPDATE_GUIDE = 'docs/day-2.md#update-while-a-server-is-down';
 
+function hasOneServer(objects: readonly KubeObject[]): boolean {
+  const set = objects.find(isServerSet) as Workload | undefined;
+  return set !== undefined && agentVariableOf(set, 'SERVERS')?.split(' ').length === 1;
+}
+
 /**
  * Describes the outage or loss that a rolling update of a running topology would cause. Returns undefined if there is none.
  *
@@ -24,7 +29,7 @@ export const DEGRADED_UPDATE_GUIDE = 'docs/day-2.md#update-while-a-server-is-dow
  */
 export function updateRisk(objects: readonly KubeObject[]): string | undefined {
   const set = objects.find(isServerSet) as Workload | undefined;
-  if (!set) return undefined;
+  if (!set || hasOneServer(objects)) return undefined;
   const names = podNamesOf(set);
   const pods = objects.filter(({ kind }) => kind === 'Pod') as Pod[];
   const ready = names.filter((name) => pods.some((pod) => pod.metadata.name === name && isReady(pod)));
@@ -40,8 +45,15 @@ export function updateRisk(objects: readonly KubeObject[]): string | undefined {
   return `A rolling update would stop ${next} although ${down.join(' and ')} ${down.length > 1 ? 'are' : 'is'} not ready. Writes would then fail until ${next} is back`;
 }
 
-/** Warns against a rolling update while a pod cannot start. A pod that is only restarting gets no warning. */
+/**
+ * Warns that a single server has no failover, and against a rolling update while a pod cannot start. A pod that is only
+ * restarting gets no warning.
+ */
 export function* updateFindings(objects: ObservedObjects): Generator<Finding> {
+  if (hasOneServer(objects.found)) {
+    const message = 'There is no failover, because this topology has one server.';
+    yield { kind: 'warning', message, fix: "For production, set 'servers: 3'. The data is kept" };
+  }
   const isStuck = objects.pods.some((pod) => /^(without-node|waiting)$/.test(podProblem(pod, true)?.kind ?? ''));
   const risk = isStuck && riskOf(objects);
   if (!risk) return;

@@ -4,12 +4,17 @@ import { nearest } from '../schema/nearest.js';
 import { canonicalDirective, knownDirectives, whyManaged } from '../server/managed-directives.js';
 import { expressionOf } from './props/backup.js';
 import { resolveProfile } from './props/profile.js';
+import { SINGLE_SERVER_WARNING } from './props/single-server.js';
 import type { RedisSentinelProps } from './props.js';
 
 /** Returns a message for each combination of props that is valid, but is unlikely to work as intended. */
 export function topologyWarnings(props: RedisSentinelProps): string[] {
-  const rules = [unknownDirectives, unsafeDefragmentation, evictedWrites, crowdedSchedules];
+  const rules = [singleServer, unknownDirectives, unsafeDefragmentation, evictedWrites, crowdedSchedules];
   return rules.flatMap((rule) => [...rule(props)]);
+}
+
+function* singleServer({ servers }: RedisSentinelProps): Generator<string> {
+  if (servers === 1) yield SINGLE_SERVER_WARNING;
 }
 
 /** Matches the directives of modules: `NAME.option`, or a prefix of the modules that Redis 8 includes. */

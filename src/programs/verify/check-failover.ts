@@ -13,6 +13,7 @@ const OBSTACLES: readonly string[] = ['AgentsUnreachable', 'FailoverImpossible']
 
 /** Checks with the master's agent that the other pods could replace the master now. */
 export async function failoverPossible({ settings, survey }: CheckContext): Promise<string> {
+  if (settings.servers === 1) return 'not checked: this topology has one server, and so no failover';
   const host = parseAddress(mastersOf(await survey())[0] ?? '')?.host;
   if (host === undefined) throw new Unknown('no Sentinel reports a master');
   // The agents of a pod that has just started take a moment to connect.

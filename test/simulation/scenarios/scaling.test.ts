@@ -122,3 +122,34 @@ it.each(['kill', 'crash', 'isolate'] as const)('durable loses no write if a %s i
     });
   }
 });
+
+describe.each(['async', 'cache'] as const)('a single server in the profile %s', (profile) => {
+  it('accepts writes again after a crash, and after its pod is replaced', () => {
+    const topology = healthy(1, profile, 1);
+    for (const stop of [() => topology.kill(0), () => topology.delete(0)]) {
+      stop();
+      topology.until('the server has exited', () => !topology.server(0).alive);
+      expect(topology.writesResume()).toBeLessThan(15_000);
+      topology.run(3000);
+    }
+    if (profile === 'async') expect(topology.lost.acknowledged).toBe(0);
+    expect(topology.violations).toEqual([]);
+  });
+
+  it('keeps every write while it grows to three', () => {
+    for (const seed of SEEDS) {
+      const topology = healthy(seed, profile, 3, { initialServers: 1 });
+      topology.until(
+        'the rollout is complete',
+        scale(topology, 3, { minReadyMs: seed % 2 === 0 ? 15_000 : 0 }),
+        ROLLOUT_MS,
+      );
+      topology.becomesHealthy();
+      const times = topology.world.ledger.acknowledgedTimes;
+      const longestPause = Math.max(...times.slice(1).map((at, index) => at - (times[index] as number)));
+      expect(longestPause, topology.lines.join('\n')).toBeLessThan(5000);
+      expect(topology.lost, topology.lines.join('\n')).toEqual({ acknowledged: 0, confirmed: 0 });
+      expect(topology.violations).toEqual([]);
+    }
+  });
+});

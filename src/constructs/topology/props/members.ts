@@ -3,12 +3,13 @@ import { size } from '../../schema/quantities.js';
 import { count, flag, required, text } from '../../schema/value-kind.js';
 import type { Violation } from '../../schema/violation.js';
 import { Sentinels, type SeparateSentinelsOptions } from '../sentinels.js';
-import type { ProfileSettings } from './profile.js';
+import { type SingleServerSettings, singleServerRules } from './single-server.js';
 
 /** The props for the number of servers and Sentinels. */
 export interface MemberProps {
   /**
    * The number of servers: one master and its replicas. It must be odd unless the Sentinels run in their own pods.
+   * For previews, the profiles `async` and `cache` allow one server, which has no failover.
    * @default 3
    */
   readonly servers?: number;
@@ -101,8 +102,9 @@ export function resolveMembers(props: MemberProps): MemberSettings {
 /** The maximum number of servers or Sentinels that an agent accepts. */
 const MAX_COUNT = 99;
 
-export function* memberRules(settings: MemberSettings & ProfileSettings): Generator<Violation> {
+export function* memberRules(settings: MemberSettings & SingleServerSettings): Generator<Violation> {
   const { servers, sentinels, quorum, hasSeparateSentinels } = settings;
+  if (servers === 1) return yield* singleServerRules(settings);
   const { name, isDurable } = settings.profile.values;
   // The profile's own minimum would stop all writes after the loss of one of two servers.
   const withoutMinimum = servers <= 2 && name !== 'cache' ? " plus 'writeSafety: { minReplicasToWrite: 0 }'" : '';
@@ -110,7 +112,7 @@ export function* memberRules(settings: MemberSettings & ProfileSettings): Genera
   if (!Number.isInteger(servers) || servers < 2) {
     yield {
       path: ['servers'],
-      message: `'servers' must be a whole number of at least ${isDurable ? `3 in the ${name} profile` : 2}, got ${servers}. Use 3, or 2 with ${evenFix}. A failover needs a replica to promote.`,
+      message: `'servers' must be a whole number of at least ${isDurable ? `3 in the ${name} profile` : 1}, got ${servers}. Use 3, or 2 with ${evenFix}. A failover needs a replica to promote.`,
     };
   } else if (servers > MAX_COUNT) {
     yield tooMany(['servers'], 'servers', servers, 'The master has to send every write to each replica.');

@@ -15,7 +15,7 @@ export interface WriteSafetyOptions {
   /**
    * The number of replicas that must be in sync for the master to accept writes. A value of 0 disables the check. The
    * value can be at most `servers` - 2, so that losing one server does not stop writes.
-   * @default 1 - half of `servers`, rounded down; `1` with separate Sentinels; `0` with the cache profile
+   * @default 1 - half of `servers`, rounded down; `1` with separate Sentinels; `0` with the cache profile or one server
    * @see
    * https://redis.io/docs/latest/operate/oss_and_stack/management/replication/#allow-writes-only-with-n-attached-replicas
    */
@@ -67,7 +67,8 @@ export function resolveSafety(
   // can do that whichever servers the master reaches.
   const needsMajority = profile.values.minReplicasToWrite > 0 && (profile.values.isDurable || !hasSeparateSentinels);
   const majority = needsMajority ? majorityOfReplicas(servers) : 0;
-  const minReplicasToWrite = writeSafety.minReplicasToWrite ?? Math.max(profile.values.minReplicasToWrite, majority);
+  const byDefault = servers === 1 ? 0 : Math.max(profile.values.minReplicasToWrite, majority);
+  const minReplicasToWrite = writeSafety.minReplicasToWrite ?? byDefault;
   if (minReplicasToWrite === 0) return { minReplicasToWrite, maxLag: Duration.seconds(0), maxReadStaleness };
   // The cache profile has no maxLag, so the async profile's value applies if the user requires replicas.
   const lagProfile = profile.values.minReplicasToWrite > 0 ? profile : Profile.ASYNC;

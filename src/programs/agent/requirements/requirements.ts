@@ -86,7 +86,8 @@ export class Requirements {
     const { plan, settings, passwords } = context;
     const link = new Link(sentinelLink(context, plan.nearest));
     let [accepted, ignored] = [0, 0];
-    while (accepted < HELLO_RESULTS) {
+    // The test needs a peer. A single server has none, and never announces another master.
+    while (accepted < HELLO_RESULTS && plan.sentinels.length > 1) {
       const result = this.hasRunFile('sentinel.running')
         ? await testHello((command) => link.request(command), settings.masterName, plan.sentinelIds)
         : undefined;

@@ -13,6 +13,9 @@ const NO_EPOCH = 0;
 /** The run ID in a vote request that only reads a Sentinel's last vote. Any value except `*` works. */
 const NO_CANDIDATE = 'none';
 
+/** A Sentinel drops a peer that announces a new address, and cannot add it again with this port. */
+const INVALID_PORT = -1;
+
 /** Sends orders to the Sentinels. Commands go out in parallel, so a silent Sentinel does not delay the others. */
 export class SentinelOrders {
   constructor(
@@ -35,7 +38,7 @@ export class SentinelOrders {
 
   /**
    * Announces a master and its epoch to all Sentinels, using the hello message that Sentinels send to each other. Each
-   * message names another Sentinel as its sender, because a Sentinel ignores its own messages.
+   * message names another Sentinel as its sender, because a Sentinel lists every sender as its peer.
    */
   announce(master: MemberAddress, epoch: number): void {
     const { plan } = this.context;
@@ -97,9 +100,11 @@ export class SentinelOrders {
     const reply = tls?.transition && (await link?.replyTo(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName]));
     const reported = reportedAddress(reply ?? null)?.host ?? this.sentinels.reportedBy(to).master;
     const host = memberNames.like(reported, plan.sentinels[sender] as MemberAddress);
-    const from = [host, sentinelPort, plan.sentinelIds[sender], epoch];
-    const message = [...from, masterName, memberNames.like(reported, master), redisPort, epoch].join(',');
-    await link?.request(['PUBLISH', '__sentinel__:hello', message], ANNOUNCE_TIMEOUT_MS);
+    const rest = [plan.sentinelIds[sender], epoch, masterName, memberNames.like(reported, master), redisPort, epoch];
+    // The Sentinel of a single server can only get a message in its own name. A second one removes that false peer.
+    const ports = plan.sentinels[sender] === to ? [sentinelPort, INVALID_PORT] : [sentinelPort];
+    const hellos = ports.map((port) => ['PUBLISH', '__sentinel__:hello', [host, port, ...rest].join(',')]);
+    await link?.runAll(hellos, ANNOUNCE_TIMEOUT_MS);
   }
 }
 

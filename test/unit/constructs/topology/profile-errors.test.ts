@@ -32,11 +32,19 @@ test.each([
   for (const fix of fixes) expect(errorsOf({ ...keys, ...parse(fix) })).toEqual([]);
 });
 
-test.each([1, 2, 4])('the error for %i servers gives all settings for an even number', (requested) => {
+test.each(['async', 'cache'])(
+  'the error for one server suggests the profile %s, which needs no other setting',
+  (profile) => {
+    expect(errorsOf({ servers: 1 })).toEqual([expect.stringContaining(`'profile: ${profile}'`)]);
+    expect(errorsOf({ servers: 1, profile })).toEqual([]);
+  },
+);
+
+test.each([2, 4])('the error for %i servers gives all settings for an even number', (requested) => {
   const errors = errorsOf({ servers: requested });
   expect(errors).toEqual([expect.stringMatching(/at least 3\b.* Use [35]\b.*'profile: async'/)]);
   const fixes = [...`${errors[0]}`.matchAll(/'(\w+: .*?)'/g)].map(([, setting = '']) => parse(setting));
-  expect(errorsOf(Object.assign({ servers: Math.max(2, requested) }, ...fixes))).toEqual([]);
+  expect(errorsOf(Object.assign({ servers: requested }, ...fixes))).toEqual([]);
 });
 
 test.each([

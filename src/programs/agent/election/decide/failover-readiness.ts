@@ -17,6 +17,8 @@ const CHECK_INTERVAL_MS = 5000;
 /** Returns the reason why the loss of the local master's pod would not lead to a failover, if there is one. */
 export function whyNoFailover(observed: ObservedState, lag: LagMemory): Omit<Condition, 'type'> | undefined {
   const { plan } = observed;
+  // With one server, there is nothing to repair. Synthesis and `status` report that it has no failover.
+  if (plan.servers.length === 1) return undefined;
   const sick = recentReports(observed)
     .filter(hasSickDisk)
     .map(({ ordinal }) => ordinal);

@@ -1,15 +1,34 @@
-import { Profile, Sentinels } from '../../../../../src/index.js';
+import { Drill, Profile, Sentinels } from '../../../../../src/index.js';
 import type { Refusal } from './refusal.js';
 
 const separate = (count: number) => Sentinels.separate({ count });
+const SINGLE = { servers: 1, profile: Profile.ASYNC };
 
 export const MEMBERS: readonly Refusal[] = [
   {
-    fault: 'one server',
-    props: { servers: 1, profile: Profile.ASYNC, sentinels: separate(3), writeSafety: { minReplicasToWrite: 0 } },
+    fault: 'one server without an explicit profile',
+    props: { servers: 1 },
     path: ['servers'],
     message:
-      "'servers' must be a whole number of at least 2, got 1. Use 3, or 2 with 'sentinels: { separate: { count: 3 } }' plus 'writeSafety: { minReplicasToWrite: 0 }'. A failover needs a replica to promote.",
+      /at least 3 in the durable profile, got 1\. Use 3, or set 'profile: async' or 'profile: cache' for a preview/,
+  },
+  {
+    fault: 'one server with separate Sentinels',
+    props: { ...SINGLE, sentinels: separate(3) },
+    path: ['sentinels'],
+    message: /^'sentinels' must not be set with one server/,
+  },
+  {
+    fault: 'one server that needs a replica to write',
+    props: { ...SINGLE, writeSafety: { minReplicasToWrite: 1 } },
+    path: ['writeSafety', 'minReplicasToWrite'],
+    message: /must not be set with one server/,
+  },
+  {
+    fault: 'one server with a drill',
+    props: { ...SINGLE, verification: { drill: Drill.switchover() } },
+    path: ['verification', 'drill'],
+    message: /A failover needs a replica/,
   },
   {
     fault: 'a fractional number of servers',
