@@ -57,7 +57,8 @@ test.each([
   const differing = Object.entries(CHANGES).filter(([key, change]) => {
     const [withWord, withOther] = [word, other].map((text) =>
       manifestsWith(key, typeof change === 'string' ? change : change[1], text)
-        .replaceAll(other, word)
+        .toLowerCase()
+        .replaceAll(other.toLowerCase(), word.toLowerCase())
         .replaceAll(/\b[0-9a-f]{8,}\b/g, 'HASH'),
     );
     return withWord !== 'refused' && withWord !== withOther;
@@ -86,7 +87,7 @@ test("a label called constructor gets the library's error, and a topology or a u
   const users = [{ name: 'constructor' }];
   const store = { store: { name: 'vault' }, remoteKey: 'a', property: 'password' };
   for (const auth of [Auth.generated({ users }), Auth.externalSecret({ ...store, users })]) {
-    expect(JSON.stringify(synth({ auth }).objects)).toContain('user constructor ');
+    expect(synth({ auth }).one('ConfigMap', 'cache-acl-users').data['users.json']).toContain('"name": "constructor"');
   }
   expect(() => synth({ auth: Auth.literal('a', { users }), allowInsecureAuth: true })).not.toThrow('non-simple');
 });
