@@ -1,4 +1,4 @@
-// A topology does not start with a Secret that it should generate, but that somebody else has created.
+// A topology does not start with a Secret that it should generate, but that already exists without its mark.
 
 import type { PolicyRule } from 'kubernetes-types/rbac/v1.js';
 import { OWNER_KEY, topologyOf } from '../../contract/names.js';

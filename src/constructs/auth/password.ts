@@ -72,10 +72,12 @@ export class Password extends Construct {
 export function listedUsers(topology: string, auth: Auth): ListedUser[] {
   const servers = secretOf(topology, auth.source);
   if (!servers || !auth.users) return [];
-  return auth.users.map(({ name, secret = {} }) => ({
-    name,
-    secret: { name: secret.name ?? servers.name, key: secret.key ?? (secret.name === undefined ? name : 'password') },
-  }));
+  return auth.users.map(({ name, secret = {} }) => {
+    const { name: secretName = servers.name, key = secret.name === undefined ? name : 'password' } = secret;
+    // The Secret of a literal password is in the manifests, and cdk8s cannot write a key called `constructor`.
+    const isUnwritable = key === 'constructor' && auth.source.kind === 'literal' && secretName === servers.name;
+    return { name, secret: { name: secretName, key: isUnwritable ? `${key}-password` : key } };
+  });
 }
 
 export function secretsOf(topology: string, { source, sentinels }: Auth): DefaultUserSecrets {

@@ -86,8 +86,13 @@ test("a label called constructor gets the library's error, and a topology or a u
   expect(manifestsWith('name', 'name: a', 'constructor')).toContain('"name":"constructor-0"');
   const users = [{ name: 'constructor' }];
   const store = { store: { name: 'vault' }, remoteKey: 'a', property: 'password' };
-  for (const auth of [Auth.generated({ users }), Auth.externalSecret({ ...store, users })]) {
-    expect(synth({ auth }).one('ConfigMap', 'cache-acl-users').data['users.json']).toContain('"name": "constructor"');
+  for (const auth of [
+    Auth.generated({ users }),
+    Auth.literal('a', { users }),
+    Auth.externalSecret({ ...store, users }),
+  ]) {
+    expect(synth({ auth, allowInsecureAuth: true }).one('ConfigMap', 'cache-acl-users').data['users.json']).toContain(
+      '"name": "constructor"',
+    );
   }
-  expect(() => synth({ auth: Auth.literal('a', { users }), allowInsecureAuth: true })).not.toThrow('non-simple');
 });
