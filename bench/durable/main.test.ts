@@ -13,8 +13,8 @@ async function outputOf(run: () => Promise<number>): Promise<string> {
 }
 
 it.runIf(canRunMachines())('counts steps and measures speed', OPTIONS, async () => {
-  const output = await outputOf(() => main(['fsyncs', '1/1', '--rounds', '1', '--seconds', '0.4']));
-  expect(output).toMatch(/fsyncs in series.*durable.*fsync 1 ms.*durable/s);
+  const output = await outputOf(() => main(['fsyncs', '1/1', 'operations', '--rounds', '1', '--seconds', '0.4']));
+  expect(output).toMatch(/fsyncs in series.*durable.*fsync 1 ms.*durable.*until delivery.*durable/s);
   expect(output).not.toContain('NaN');
 });
 

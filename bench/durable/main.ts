@@ -4,6 +4,7 @@
 //   PART        `fsyncs` or `round-trips` counts the steps that a command waits for. `5/1` measures latency and throughput
 //               with 5 ms per fsync and a round trip of 1 ms between the pods. With `0/0`, the CPU is the limit.
 //               `shapes` runs redis-benchmark with pipelines, many clients, large values and scripts.
+//               `operations` times reads, new connections, pops and messages beside writers, with the delays of `5/1`.
 //   --targets   Profiles, `plain` for plain Sentinel, `waitaof` for plain Sentinel with `appendfsync always` and clients that
 //               send `WAIT` and `WAITAOF`, and `bare` for one server with `appendfsync always`. `stale` is `durable` with
 //               `maxReadStaleness`. `tls` is `durable` with TLS, and works only for `shapes`.
@@ -15,6 +16,7 @@ import { parseArgs } from 'node:util';
 import { markdownTable, median } from '../../test/e2e/cluster/support/figures.js';
 import { shuffled } from '../../test/e2e/cluster/support/random.js';
 import { besideWorkers, type Destination, runLoad } from './load.js';
+import { measureOperations } from './operations.js';
 import { measureShapes } from './shapes.js';
 import { type Delays, startBareServer, startTopology, type Target } from './targets.js';
 
@@ -62,6 +64,7 @@ export async function main(args: readonly string[]): Promise<number> {
 function parsePart(name: string): Part {
   const steps = { title: `${name} in series`, fsyncMs: 0, roundTripMs: 0, measure: countSteps };
   if (name === 'shapes') return { ...steps, title: 'commands per second', measure: measureShapes };
+  if (name === 'operations') return { title: 'milliseconds', fsyncMs: 5, roundTripMs: 1, measure: measureOperations };
   if (name === 'fsyncs') return { ...steps, fsyncMs: STEP_MS };
   if (name === 'round-trips') return { ...steps, roundTripMs: STEP_MS };
   if (!/^\d+\/[\d.]+$/.test(name)) throw new Error(`Unknown part '${name}'. Examples: ${DEFAULT_PARTS.join(', ')}.`);
