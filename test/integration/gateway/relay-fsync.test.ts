@@ -1,7 +1,7 @@
 // The relay's fsync of the file of a real master with `appendfsync no`.
 
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -137,6 +137,21 @@ describe('a file', () => {
     expect(await Promise.race([flushed, sleep(20, 'still running')])).toBe('still running');
     await writeFile(manifest, 'file incr seq 2 type i\n');
     expect(await flushed).toBe(true);
+  });
+
+  it('does not keep a deleted file open, and does not take it for the file that has replaced it', async () => {
+    const { flush, failed, incr } = fileWith({ base: '123', incr: '45' });
+    const openFiles = () =>
+      readdirSync('/proc/self/fd').map(
+        (fd) => existsSync(`/proc/self/fd/${fd}`) && readlinkSync(`/proc/self/fd/${fd}`),
+      );
+    expect([await flush(5), openFiles().includes(incr)]).toEqual([true, true]);
+    await until(() => expect(openFiles()).not.toContain(incr));
+    writeFileSync(incr, '6', { flag: 'a' });
+    expect(await flush(6)).toBe(true);
+    rmSync(incr);
+    symlinkSync('/dev/null', incr);
+    expect([await flush(3), failed.mock.calls.length]).toEqual([false, 1]);
   });
 
   it('is not on disk if a part is missing', async () => {

@@ -1,5 +1,5 @@
 import type { Stats } from 'node:fs';
-import { open, readFile, stat } from 'node:fs/promises';
+import { type FileHandle, open, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { MANIFEST, parseManifest } from '../../../redis/aof-manifest.js';
 import type { FileExtent, FlushCallback, RelayFile } from '../release/host.js';
@@ -9,6 +9,8 @@ const SLOW_FSYNC_MS = 250;
 const PAUSE_AFTER_SLOW_FSYNC_MS = 10_000;
 /** The pause if the files cannot be read or lack a write. That is normal if a rewrite has just ended. */
 const PAUSE_AFTER_MISMATCH_MS = 500;
+/** An open file keeps its disk space after a rewrite has deleted it, so it is closed after this time without a flush. */
+const IDLE_MS = 1000;
 /** The errors of file systems that cannot fsync a folder, such as SMB. The server ignores them too. */
 const NO_FOLDER_FSYNC = ['EINVAL', 'EBADF'];
 
@@ -53,6 +55,9 @@ export class MasterFile implements RelayFile {
   private isStalled = false;
   private pausedUntil = -Infinity;
   private tenure = 0;
+  /** The file that was fsynced last. Opening and closing it each time would add two calls on the thread pool. */
+  private opened?: { readonly path: string; readonly inode: number; readonly file: FileHandle };
+  private readonly idle = setTimeout(() => this.isRunning || this.closeFile(), IDLE_MS).unref();
 
   /**
    * @param changed called when `replacesServerFsync` may have changed, except at the end of a pause
@@ -112,6 +117,7 @@ export class MasterFile implements RelayFile {
       for (const [index, { done }] of requests.entries()) done(results[index] === true, ms);
     }
     this.isRunning = false;
+    this.idle.refresh();
   }
 
   private covers(flushed: FlushedBytes | undefined, extent: FileExtent | undefined): boolean {
@@ -123,22 +129,38 @@ export class MasterFile implements RelayFile {
 
   /** Older files are flushed first, so that a power cut leaves no gap. */
   private async flushFiles(): Promise<FlushedBytes> {
-    const manifestVersion = versionOf(await stat(join(this.folder, MANIFEST)));
-    if (this.listing?.manifestVersion !== manifestVersion) this.listing = await this.list(manifestVersion);
-    const { baseBytes, increments } = this.listing;
-    let bytes = 0;
-    for (const [path, flushedVersion] of increments) {
-      const file = await open(path, 'r');
-      try {
-        const stats = await file.stat();
-        if (versionOf(stats) !== flushedVersion) await file.datasync().catch(this.fail);
-        increments.set(path, versionOf(stats));
-        bytes += stats.size;
-      } finally {
-        file.close().catch(() => {});
-      }
+    const { listing } = this;
+    const paths = [join(this.folder, MANIFEST), ...(listing?.increments.keys() ?? [])];
+    const [manifest, ...files] = await Promise.allSettled(paths.map((path) => stat(path)));
+    const manifestVersion = versionOf(resultOf(manifest));
+    if (listing?.manifestVersion !== manifestVersion) {
+      this.listing = await this.list(manifestVersion);
+      return this.flushListed(
+        this.listing,
+        await Promise.all(this.listing.increments.keys().map((path) => stat(path))),
+      );
     }
-    return { base: baseBytes, increments: bytes };
+    return this.flushListed(listing, files.map(resultOf));
+  }
+
+  /** @param files the states of the incremental files, in their order */
+  private async flushListed({ baseBytes, increments }: Listing, files: readonly Stats[]): Promise<FlushedBytes> {
+    for (const [index, [path, flushedVersion]] of [...increments].entries()) {
+      const stats = files[index] as Stats;
+      if (versionOf(stats) === flushedVersion) continue;
+      if (this.opened?.path !== path || this.opened.inode !== stats.ino) {
+        this.closeFile();
+        this.opened = { path, inode: stats.ino, file: await open(path, 'r') };
+      }
+      await this.opened.file.datasync().catch(this.fail);
+      increments.set(path, versionOf(stats));
+    }
+    return { base: baseBytes, increments: files.reduce((sum, { size }) => sum + size, 0) };
+  }
+
+  private closeFile(): void {
+    this.opened?.file.close().catch(() => {});
+    this.opened = undefined;
   }
 
   private async list(manifestVersion: string): Promise<Listing> {
@@ -164,6 +186,11 @@ export class MasterFile implements RelayFile {
     this.hasFailed = true;
     this.changed();
   };
+}
+
+function resultOf(result: PromiseSettledResult<Stats> | undefined): Stats {
+  if (result?.status !== 'fulfilled') throw result?.reason;
+  return result.value;
 }
 
 function versionOf({ ino, size, mtimeMs }: Stats): string {

@@ -3,7 +3,7 @@
 // The relay keeps bytes as strings with one character for each byte, or in a buffer from `copyOf`. Any other small buffer
 // is a slice of Node's pool, and keeps a whole block of 64 KiB alive.
 
-import { writeSync } from 'node:fs';
+import { readSync, writeSync } from 'node:fs';
 import type { OnReadOpts, Socket } from 'node:net';
 import { descriptorOf, tcpSocketOf } from './read-buffer.js';
 
@@ -42,8 +42,8 @@ export interface WireHandlers {
 export type SocketOpener = (onread: OnReadOpts) => Socket;
 
 /**
- * A socket that reads and queues within a budget. The size of a read must be chosen before its data arrives, and thousands
- * of sockets can receive data at once. So reads are small, and a larger one is reserved only if more data is likely.
+ * A socket that reads and queues within a budget. Node.js needs the size of a read before its data arrives, and thousands
+ * of sockets can receive data at once. So each read starts small, and continues with what the budget allows at that time.
  */
 export class Wire {
   readonly socket: Socket;
@@ -52,7 +52,6 @@ export class Wire {
   /** Whether a write has shown that the peer has closed the connection. */
   isBroken = false;
   private descriptor?: number;
-  private reserved = 0;
   private isPaused = false;
 
   /** @param readsAll whether every read may be large, which suits a socket that many clients share */
@@ -62,18 +61,15 @@ export class Wire {
     private readonly handlers: WireHandlers,
     readsAll = false,
   ) {
-    const small = readsAll ? READ_BUFFER : SMALL_READ;
     this.socket = open({
-      buffer: () => (this.reserved > 0 ? READ_BUFFER.subarray(0, this.reserved) : small),
+      buffer: () => (readsAll ? READ_BUFFER : SMALL_READ),
       callback: (length, buffer) => {
-        this.reserve(0);
-        handlers.data(READ_BUFFER, length);
-        if (length === buffer.length && !this.isPaused) this.reserve(Math.min(budget.allowance, READ_BUFFER.length));
+        handlers.data(READ_BUFFER, length < buffer.length ? length : length + this.readMore(length));
         return true;
       },
     });
     this.socket.on('data', (chunk: Buffer) => handlers.data(chunk, chunk.length)).on('error', () => {});
-    this.socket.once('close', () => this.reserve(0)).resume();
+    this.socket.resume();
     this.surviveFailedWrites();
   }
 
@@ -140,10 +136,16 @@ export class Wire {
     socket._writev = (chunks, done) => attempt((sent) => writeMany?.call(socket, chunks, sent), done);
   }
 
-  private reserve(bytes: number): void {
-    const reserved = bytes > SMALL_READ_BYTES ? bytes : 0;
-    this.budget.used += reserved - this.reserved;
-    this.reserved = reserved;
+  /** Continues a read at this index of `READ_BUFFER`, so that a pipeline or a value stays in one piece. Returns the bytes. */
+  private readMore(start: number): number {
+    const length = Math.min(this.budget.allowance, READ_BUFFER.length) - start;
+    if (length <= 0) return 0;
+    try {
+      return readSync(descriptorOf(this.socket), READ_BUFFER, start, length, null);
+    } catch {
+      // There is no more data. If the connection has failed, the socket's next read ends it.
+      return 0;
+    }
   }
 }
 
