@@ -14,6 +14,8 @@ export interface Operation {
   /** The unique value that a write or a compare-and-set stores. */
   readonly value?: string;
   readonly expected?: string;
+  /** Whether the server may evict the key at any time. Its value must then never return. */
+  readonly evictable?: boolean;
   /** In microseconds of the test's clock. */
   readonly start: number;
   end?: number;

@@ -27,6 +27,8 @@ export interface WorkloadClient {
     readonly onlyReads?: boolean;
     /** Whether some writes empty their register by expiry. All servers then need the same clock. @default false */
     readonly expires?: boolean;
+    /** Whether half of the operations use further registers, which have a TTL so that they can be evicted. @default false */
+    readonly evicts?: boolean;
   };
   /** The time of each reply that was not an error, in milliseconds of `performance.now()`. */
   readonly replyTimes: readonly number[];
@@ -36,6 +38,8 @@ export interface WorkloadClient {
   start(): Promise<void>;
   /** Returns undefined after an error. The request may or may not have taken effect then. */
   send(request: readonly string[]): Promise<{ readonly value: unknown } | undefined>;
+  /** Like `send`, between `MULTI` and `EXEC`. If a client has it, half of its operations on registers use it. */
+  transact?(request: readonly string[]): Promise<{ readonly value: unknown } | undefined>;
   close(): void;
 }
 
@@ -147,20 +151,31 @@ export class Workload<Client extends WorkloadClient = WorkloadClient> {
   }
 
   private async useRegister(client: Client): Promise<void> {
-    const key = `${this.prefix}:${randomInt(REGISTERS)}`;
+    const evictable = client.plan.evicts && randomInt(2) === 0;
+    const key = `${this.prefix}:${evictable ? 'evictable:' : ''}${randomInt(REGISTERS)}`;
     // A write that takes effect twice is not linearizable on any server, so a client that resends only reads.
     const { resendsCommands, onlyReads } = client.plan;
     const kind = resendsCommands || onlyReads ? 'read' : ((['read', 'write', 'cas'] as const)[randomInt(3)] ?? 'read');
-    const expires = kind === 'write' && client.plan.expires && randomInt(3) === 0;
+    const expires = kind === 'write' && client.plan.expires && !evictable && randomInt(3) === 0;
     const [value, expected] = [expires ? '' : this.nextId(), this.lastSeen.get(key) ?? ''];
     const commands = {
       read: ['GET', key],
-      write: expires ? ['PEXPIRE', key, '1'] : ['SET', key, value],
+      write: expires ? ['PEXPIRE', key, '1'] : ['SET', key, value, ...(evictable ? ['EX', '3600'] : [])],
       cas: ['EVAL', COMPARE_AND_SET, '1', key, expected, value],
     };
-    const operation: Operation = { client: client.plan.name, kind, key, value, expected, start: microseconds() };
+    const operation: Operation = {
+      client: client.plan.name,
+      kind,
+      key,
+      value,
+      expected,
+      evictable,
+      start: microseconds(),
+    };
     this.history.push(operation);
-    const reply = await client.send(commands[kind]);
+    const reply = await (client.transact && randomInt(2) === 0
+      ? client.transact(commands[kind])
+      : client.send(commands[kind]));
     if (!reply) return;
     if (expires) await sleep(EXPIRY_MS);
     operation.end = microseconds();

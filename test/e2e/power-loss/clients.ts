@@ -2,7 +2,7 @@ import type { RehearsalEndpoints } from '../../../src/cli/rehearse/endpoints.js'
 import { discoveryOf } from '../../../src/cli/rehearse/view.js';
 import { REDIS_PORT } from '../../../src/contract/ports.js';
 import { MasterWatch } from '../../../src/redis/master-watch.js';
-import { describe } from '../../../src/redis/outcome.js';
+import { describe, type Outcome, type Reply } from '../../../src/redis/outcome.js';
 import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import type { WorkloadClient } from '../durability/workload.js';
 
@@ -17,10 +17,13 @@ const REPLY_TIMEOUT_MS = { sentinel: 2000, sticky: 10_000 } as const;
  */
 type Routing = keyof typeof REPLY_TIMEOUT_MS;
 
-/** Creates two writers and one reader for each kind of routing. */
-export function relayClients(endpoints: RehearsalEndpoints): WorkloadClient[] {
+/**
+ * Creates two writers and one reader for each kind of routing.
+ * @param evicts see `WorkloadClient`
+ */
+export function relayClients(endpoints: RehearsalEndpoints, evicts = false): WorkloadClient[] {
   return (['sticky', 'sentinel'] as const).flatMap((routing) =>
-    [0, 1, 2].map((index) => new RelayClient(endpoints, routing, index)),
+    [0, 1, 2].map((index) => new RelayClient(endpoints, routing, index, evicts)),
   );
 }
 
@@ -36,8 +39,9 @@ class RelayClient implements WorkloadClient {
     endpoints: RehearsalEndpoints,
     private readonly routing: Routing,
     index: number,
+    evicts: boolean,
   ) {
-    this.plan = { name: `${routing} ${index}`, onlyReads: index === 2, expires: true };
+    this.plan = { name: `${routing} ${index}`, onlyReads: index === 2, expires: true, evicts };
     const discovery = discoveryOf(endpoints, CONNECT_TIMEOUT_MS);
     if (routing === 'sentinel') {
       this.watch = new MasterWatch(discovery);
@@ -57,10 +61,28 @@ class RelayClient implements WorkloadClient {
   /** The constructor has already begun to connect. */
   async start(): Promise<void> {}
 
-  async send(request: readonly string[]): Promise<{ readonly value: unknown } | undefined> {
+  send(request: readonly string[]): Promise<{ readonly value: unknown } | undefined> {
+    return this.pipeline([request]);
+  }
+
+  async transact(request: readonly string[]): Promise<{ readonly value: unknown } | undefined> {
+    const reply = await this.pipeline([['MULTI'], request, ['EXEC']]);
+    const [value] = (reply?.value ?? []) as Reply[];
+    // An error of a queued command is an object among the results.
+    return value === undefined || (typeof value === 'object' && value !== null) ? undefined : { value };
+  }
+
+  close(): void {
+    this.connection.close();
+    this.watch?.close();
+  }
+
+  /** Returns the reply to the last request. */
+  private async pipeline(requests: readonly (readonly string[])[]): Promise<{ readonly value: unknown } | undefined> {
     const connection = await this.connection.connected();
     if (!connection) return undefined;
-    const outcome = await connection.send(request, REPLY_TIMEOUT_MS[this.routing]);
+    const outcomes = await Promise.all(requests.map((one) => connection.send(one, REPLY_TIMEOUT_MS[this.routing])));
+    const outcome = outcomes.at(-1) as Outcome;
     if (outcome.kind === 'reply') {
       this.replyTimes.push(performance.now());
       return { value: outcome.reply };
@@ -68,10 +90,5 @@ class RelayClient implements WorkloadClient {
     this.errors.push(describe(outcome));
     this.connection.disconnect(describe(outcome), connection);
     return undefined;
-  }
-
-  close(): void {
-    this.connection.close();
-    this.watch?.close();
   }
 }

@@ -17,6 +17,7 @@ describe.skipIf(!hasGo)('the linearizability checker (Go)', () => {
   const written = at(0, 'write', { value: '1', result: 'OK' });
   const unanswered = at(0, 'write', { value: '1' });
   const read = (start: number, result: string) => at(start, 'read', { result });
+  const evicted = { ...read(2, ''), evictable: true };
   const swap = (start: number, value: string) => at(start, 'cas', { expected: '1', value, result: '1' });
 
   it.each([
@@ -25,6 +26,8 @@ describe.skipIf(!hasGo)('the linearizability checker (Go)', () => {
     ['two successful swaps of the same value', 'no', [written, swap(2, '2'), swap(4, '3')]],
     ['an unanswered write that takes effect late', 'yes', [unanswered, read(2, ''), read(4, '1')]],
     ['a successful swap', 'yes', [written, swap(2, '2'), read(4, '2')]],
+    ['an eviction', 'yes', [written, evicted]],
+    ['an eviction that is then lost', 'no', [written, evicted, { ...read(4, '1'), evictable: true }]],
     ['an empty history', 'unknown', []],
   ])(
     'judges %s: %s',

@@ -21,6 +21,8 @@ type operation struct {
 	Key      string
 	Value    string
 	Expected string
+	// Evictable means that the register can become empty at any time.
+	Evictable bool
 	// Result is the value that a read or a compare-and-set found. It is nil if the client got no reply.
 	Result *string
 	Start  int64
@@ -33,6 +35,11 @@ var register = porcupine.Model{
 		op, current := input.(operation), state.(string)
 		if op.Kind == "write" {
 			return true, op.Value
+		}
+		// An eviction matters only once an operation finds the register empty. One without a reply may have done so.
+		foundEmpty := op.Result == nil && op.Expected == "" || op.Result != nil && *op.Result == ""
+		if op.Evictable && foundEmpty {
+			current = ""
 		}
 		legal := op.Result == nil || *op.Result == current
 		if op.Kind == "cas" && op.Expected == current {
