@@ -19,6 +19,6 @@ it.runIf(canRunMachines())('counts steps and measures speed', OPTIONS, async () 
 });
 
 it('measures memory', OPTIONS, async () => {
-  const output = await outputOf(() => measureMemory(['--connections', '20', '--failovers', '1']));
-  expect(output).toMatch(/20 connections, gateway: \d.*1 failovers, agent: \d/s);
+  const output = await outputOf(() => measureMemory(['--connections', '20', '--clients', '5', '--failovers', '1']));
+  expect(output).toMatch(/20 connections, gateway: \d.*5 clients, gateway: \d.*1 failovers, agent: \d/s);
 });

@@ -1,6 +1,7 @@
-// node bench/run.mjs bench/durable/memory [--connections 25000] [--failovers 200] [--checkout .]
+// node bench/run.mjs bench/durable/memory [--connections 25000] [--clients 5000] [--failovers 200] [--checkout .]
 //   Looks for leaks in the gateways and agents of a durable topology. For each pod, it prints the resident memory, and the
 //   live heap and buffers after a forced garbage collection, in MiB. Every fifth failover is a crash of the server.
+//   `--clients` arrive one by one, send two GETs and stay idle. Between two arrivals, another client reads 64 kB.
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -8,12 +9,13 @@ import { signalAll } from '../../../src/cli/rehearse/processes.js';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { REDIS_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
 import { storeSwitchoverRequest } from '../../../src/programs/agent/election/switchover-request.js';
-import { ask } from '../../../src/redis/connection.js';
+import { ask, Connection } from '../../../src/redis/connection.js';
 import { describe } from '../../../src/redis/outcome.js';
 import { synthesizeWith } from '../../../test/support/checkout.js';
 
 const PROGRAMS = ['gateway', 'agent'];
 const SAMPLES = 5;
+const PAGE_BYTES = 4096;
 const PARALLEL_CONNECTIONS = 20;
 const REPLY_TIMEOUT_MS = 10_000;
 /** An agent refuses a switchover until a replica is ready, so the request is repeated at this interval. */
@@ -21,13 +23,22 @@ const REQUEST_INTERVAL_MS = 500;
 
 export async function main(args: readonly string[]): Promise<number> {
   const option = (value: string) => ({ type: 'string', default: value }) as const;
-  const options = { connections: option('25000'), failovers: option('200'), checkout: option('.') };
+  const options = {
+    connections: option('25000'),
+    clients: option('5000'),
+    failovers: option('200'),
+    checkout: option('.'),
+  };
   const { values } = parseArgs({ args: [...args], options });
   const rehearsal = await Rehearsal.create(synthesizeWith(values.checkout, { profile: 'durable' }));
   const containers = rehearsal.servers.flatMap((pod) => PROGRAMS.map((name) => rehearsal.container(pod, name)));
   for (const { plan } of containers)
     plan.command.splice(1, 0, '--expose-gc', '--require', join(import.meta.dirname, 'probe.cjs'));
-  const repeat = async (unit: 'connections' | 'failovers', step: number, act: (done: number) => Promise<void>) => {
+  const repeat = async (
+    unit: 'connections' | 'clients' | 'failovers',
+    step: number,
+    act: (done: number) => Promise<void>,
+  ) => {
     const total = Number(values[unit]);
     for (let done = step; done <= total; done += step) {
       await act(done);
@@ -39,6 +50,19 @@ export async function main(args: readonly string[]): Promise<number> {
     const master = await rehearsal.healthy();
     await printMemory(rehearsal, 'start');
     await repeat('connections', PARALLEL_CONNECTIONS, () => connectBriefly(rehearsal, master));
+    const idle: Connection[] = [];
+    const { addressOf, password } = rehearsal.endpoints;
+    const open = () =>
+      Connection.open({ host: addressOf(master), port: REDIS_PORT, password, connectTimeoutMs: REPLY_TIMEOUT_MS });
+    const reader = open();
+    await run(reader, 'SET', 'page', 'x'.repeat(PAGE_BYTES));
+    await repeat('clients', 1, async () => {
+      const client = open();
+      idle.push(client);
+      for (let count = 0; count < 2; count++) await run(client, 'GET', 'key');
+      await Promise.all(Array.from({ length: 65_536 / PAGE_BYTES }, () => run(reader, 'GET', 'page')));
+    });
+    for (const connection of [reader, ...idle]) connection.close();
     rehearsal.writer({ writers: 2, perSecond: 10 });
     await repeat('failovers', 1, (done) => failOver(rehearsal, done % 5 === 0));
     if (containers.some(({ restarts }) => restarts > 0)) throw new Error('A measured program has restarted.');
@@ -46,6 +70,11 @@ export async function main(args: readonly string[]): Promise<number> {
   } finally {
     await rehearsal.close();
   }
+}
+
+async function run(connection: Connection, ...command: string[]): Promise<void> {
+  const outcome = await connection.send(command, REPLY_TIMEOUT_MS);
+  if (outcome.kind !== 'reply') throw new Error(describe(outcome));
 }
 
 /** Sends one command on each of several new connections, half to the relay and half to Sentinel. */
