@@ -1,5 +1,8 @@
 import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { CertificateAuthority } from '../../../src/cli/rehearse/certificates.js';
@@ -190,6 +193,27 @@ describe.skipIf(!hasOpenssl())('the relay with TLS', () => {
     const { certificate: cert, key, ca } = authority.issue({ names: [`IP:${host}`] });
     return { cert, key, ca };
   };
+
+  it('dials a peer at its saved address, and verifies the certificate against its name', async () => {
+    const { certificate: cert, key, ca } = new CertificateAuthority().issue({ names: ['DNS:localhost'] });
+    const tlsDir = mkdtempSync(join(tmpdir(), 'relay-tls-'));
+    onTestFinished(() => rmSync(tlsDir, { recursive: true }));
+    for (const [file, text] of Object.entries({ 'tls.crt': cert, 'tls.key': key, 'ca.crt': ca }))
+      writeFileSync(join(tlsDir, file), text);
+    // This name resolves, but not to the address on which the peer listens.
+    const master = await server();
+    const replica = await replicaOf(master, 'localhost');
+    const [readPort, files] = [await freePort(), { cert, key, ca }];
+    const tls = { certificate: () => files, requiresClientCertificate: true, acceptsPlainText: false };
+    const peer = await relayTo(replica, {}, { host: PEER_A, readPort, tls });
+    const own = await relayTo(master, { peers: ['localhost'], tlsDir }, { readPort, ipOf: () => PEER_A });
+    for (const { termFile } of [peer, own]) writeFileSync(termFile, 'first');
+    const reader = await own.admitted();
+    await until(async () => {
+      await reader.send(['GET', 'key']);
+      expect(own.metric('relay_clean_reads_total')).toBeGreaterThan(0);
+    });
+  });
 
   it.for([false, true])('verifies client certificates, and accepts plain text: %s', async (acceptsPlainText) => {
     const master = await server();

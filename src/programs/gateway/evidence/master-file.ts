@@ -167,8 +167,9 @@ export class MasterFile implements RelayFile {
     const { folder } = this;
     const files = parseManifest(await readFile(join(folder, MANIFEST), 'utf8'));
     if (!files) throw new Error(`${MANIFEST} is malformed`);
-    await using directory = await open(folder, 'r');
+    const directory = await open(folder, 'r');
     await directory.sync().catch((error) => NO_FOLDER_FSYNC.includes(error.code) || this.fail(error));
+    await directory.close();
     return {
       manifestVersion,
       baseBytes: files.base ? (await stat(join(folder, files.base))).size : 0,

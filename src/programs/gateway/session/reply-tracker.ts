@@ -144,7 +144,8 @@ export class ReplyTracker {
   expectLookup(keys: string[]): void {
     const { openRun } = this;
     const bytes = sizeOfKeys(keys);
-    if (!this.isTracking || this.runBytes + bytes + RUN_BYTES > this.budget.allowance) this.expect('lookup');
+    // Keys affect only speed, so they leave room for the runs that tracking needs.
+    if (!this.isTracking || this.runBytes + bytes + RUN_BYTES > this.budget.allowance / 2) this.expect('lookup');
     else if (openRun?.keys && openRun.bytes + bytes <= MAX_KEY_BYTES) {
       for (const key of keys) openRun.keys.push(key);
       openRun.count++;

@@ -122,6 +122,7 @@ export class Router implements Sharer {
         if (at === 0 && end === bytes.length && this.share(kind, bytes)) return end;
         this.expect(kind);
         if (end >= 0) at = end;
+        else if (request.isInline && end !== INCOMPLETE) at = bytes.indexOf('\n', at) + 1;
         else this.largeRequest = new ValueScanner();
       }
     }

@@ -37,7 +37,7 @@ export interface SessionServices extends RouterServices {
  * reply that may depend on data.
  */
 export class Session implements RelaySession, RouterSession {
-  /** It is `needed` only while `forward` runs. */
+  /** The client's permission to send commands for data. The state `needed` lasts only while `forward` runs. */
   private admission: 'none' | 'needed' | 'requested' | 'granted' = 'none';
   private readonly client: Wire;
   private server: Wire;

@@ -143,6 +143,13 @@ it('holds a write whose reply follows a push and a login without a reply, after 
   expect(session.check()).toBe('');
 });
 
+it.each(['\n', '$9\r\n', 'GET "a b"\r\n'])('finds the next request after the irregular line %j', (line) => {
+  const { client, server } = admitted();
+  const sent = line + requests('SET key *9');
+  client.feed(sent);
+  expect(server.takeWritten()).toBe(sent);
+});
+
 it('reports the offset of a pop, whatever pushes surround it', () => {
   const session = admitted().exchange(['BLPOP jobs 0'], PUSH + JOB + PUSH + HIDDEN_ROLE);
   expect(session.exchange(['BLPOP jobs 1'], `${PUSH}_\r\n${PUSH}${HIDDEN_ROLE}`).offsets).toEqual([42]);
