@@ -13,7 +13,9 @@ import { canDropPackets, RehearsalNetwork } from '../../support/rehearsal-networ
 import { rehearsed } from './support/rehearsed.js';
 
 const hasGo = spawnSync('go', ['version']).status === 0;
-/** So few fit into `maxmemory` that each often evicts a register. */
+const MAXMEMORY_MIB = 72;
+/** The registers have a shorter TTL than these keys, and so are evicted first. */
+const FILL_MEMORY = `for i = 1, ${MAXMEMORY_MIB} do redis.call('SETRANGE', i, 2 ^ 20 - 100, 'x') redis.call('EXPIRE', i, 7200) end`;
 const FILLER = 'x'.repeat(256 * 1024);
 
 it.runIf(hasGo && canDropPackets())(
@@ -21,20 +23,21 @@ it.runIf(hasGo && canDropPackets())(
   { timeout: 240_000 },
   async () => {
     await buildChecker();
-    const memory = { maxmemory: Maxmemory.of(Size.mebibytes(8)), maxmemoryPolicy: 'volatile-random' } as const;
+    const memory = { maxmemory: Maxmemory.of(Size.mebibytes(MAXMEMORY_MIB)), maxmemoryPolicy: 'volatile-ttl' } as const;
     const rehearsal = await rehearsed({ profile: Profile.DURABLE, ...memory });
     const network = new RehearsalNetwork(rehearsal);
     onTestFinished(() => network.close());
     rehearsal.start();
     const master = await rehearsal.healthy();
     const { endpoints, servers } = rehearsal;
+    await rehearsal.view.redis(master, 'EVAL', FILL_MEMORY, '0');
     const workload = new Workload(relayClients(endpoints, true));
     onTestFinished(() => workload.close());
     await workload.start();
     let fillers = 0;
     const fill = async (pod: string, count: number) => {
       const endpoint = { host: endpoints.addressOf(pod), port: REDIS_PORT, password: endpoints.password };
-      const set = () => ask(endpoint, ['SET', `filler:${fillers++}`, FILLER, 'EX', '3600'], 3000);
+      const set = () => ask(endpoint, ['SET', `filler:${fillers++}`, FILLER, 'EX', '7200'], 3000);
       await Promise.all(Array.from({ length: count }, (_, index) => sleep(25 * index).then(set)));
     };
     await fill(master, 150);

@@ -43,6 +43,14 @@ describe('the durable profile', () => {
     expect(['redis', 'server', 'sentinel'].map((name) => resolve(topology, name))).toEqual([6379, 6380, 26380]);
   });
 
+  it('passes on whether the server has I/O threads, which change the order of its reports', () => {
+    const hasVariable = (ioThreads: number) =>
+      JSON.stringify(synth({ ioThreads, resources: { redis: { cpu: '2' } } }).one('StatefulSet', 'cache')).includes(
+        '"IO_THREADS"',
+      );
+    expect([1, 2].map(hasVariable)).toEqual([false, true]);
+  });
+
   it.each(OTHER_PROFILES)('keeps the old pods reachable during a switch from and to %s', (name) => {
     const other = synth({ profile: Profile[name] });
     expect([6379, 26379].map((port) => reached(durable(), other, port))).toEqual([6379, 26379]);
