@@ -15,7 +15,7 @@ const APPROVED: ApprovedImages = {
   redisDigest: `sha256:${'1'.repeat(64)}`,
   nodeDigest: `sha256:${'2'.repeat(64)}`,
 };
-const REDIS_VERSION = '8.2.10';
+const REDIS_VERSION = '8.2.13';
 const NODE_IMAGE = 'docker.io/library/node:26.15.1-slim';
 
 /** The props that application teams may set. */

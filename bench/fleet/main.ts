@@ -28,7 +28,7 @@ function measure(cwd: string): number {
   const teamFiles = Object.entries(files).filter(([path]) => !path.includes('/_'));
   const teamFileLines = Math.max(...teamFiles.map(([, text]) => lineCount(text)));
   const synthSeconds = Math.max(timed(cwd, 'synth', 0).seconds, timed(cwd, 'synth', 0).seconds);
-  writeFileSync(join(cwd, 'charts/_base.yaml'), files['charts/_base.yaml']?.replace('8.2.10', '8.10.2') ?? '');
+  writeFileSync(join(cwd, 'charts/_base.yaml'), files['charts/_base.yaml']?.replace('8.2.13', '8.12.2') ?? '');
   const { stdout } = timed(cwd, 'diff', 1);
   const figures = { teamFileLines, synthSeconds, diffLines: lineCount(stdout) };
   console.log(`\n${stdout}`);

@@ -8,7 +8,7 @@ export type EngineKind = 'redis' | 'valkey';
 export interface EngineOptions {
   /** The server software in the image. */
   readonly kind: EngineKind;
-  /** The version of the server in the image, such as `8.2.10`. It determines which features are used. */
+  /** The version of the server in the image, such as `8.2.13`. It determines which features are used. */
   readonly version: string;
   /**
    * The name of a custom or mirrored image, without a tag or digest. The version is used as the tag.
@@ -66,7 +66,7 @@ export class Engine {
 
   /** The server software. */
   readonly kind: EngineKind;
-  /** The version of the server, such as `8.2.10`. */
+  /** The version of the server, such as `8.2.13`. */
   readonly version: string;
   /**
    * The image, without a tag or digest.

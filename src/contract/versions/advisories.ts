@@ -39,14 +39,26 @@ export const ADVISORIES: Readonly<Record<Product, Maintenance>> = {
       '8.4': '2026-08-11',
       '8.6': '2026-11-25',
       '8.8': '2027-01-29',
-      '8.10': undefined,
+      '8.10': '2027-05-22',
+      '8.12': undefined,
     },
     vulnerabilities: [
       {
+        ids: ['Redis 8.2.13 release notes'],
+        effect: "report that a deleted user's queued and blocked commands run as the default user",
+        fixedIn: ['8.2.13', '8.4.10', '8.6.10', '8.8.6', '8.10.5', '8.12.2'],
+      },
+      {
+        ids: ['redis/redis#16307'],
+        effect: 'can hang TLS handshakes once a server has more than 1,024 connections',
+        since: '8.0.0',
+        fixedIn: ['8.2.12', '8.4.9', '8.6.9', '8.8.5', '8.10.4', '8.12.1'],
+      },
+      {
         ids: ['redis/redis#15673'],
         effect: 'lets a transaction access keys after its user has lost permission for them',
-        since: '8.2.0',
-        fixedIn: ['8.2.10', '8.6.7', '8.8.3', '8.10.2'],
+        since: '8.4.0',
+        fixedIn: ['8.4.7', '8.6.7', '8.8.3', '8.10.2'],
       },
       {
         ids: ['CVE-2026-81934'],

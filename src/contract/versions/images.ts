@@ -7,9 +7,9 @@
 export const IMAGES = {
   /**
    * The Redis image. Redis 8.2 has extended support. Other minor versions lose support six months after the next one.
-   * Released on 2026-09-17. Source: docker-library/official-images#22312
+   * Released on 2026-12-08. Source: 00-RELEASENOTES in the release's tag
    */
-  redis: 'docker.io/library/redis:8.2.10',
+  redis: 'docker.io/library/redis:8.2.13',
   /** Released on 2026-12-09. Source: https://valkey.io/download/releases/v9-1-5/ */
   valkey: 'docker.io/valkey/valkey:9.1.5',
   /**

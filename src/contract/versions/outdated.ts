@@ -60,14 +60,15 @@ function affectsVersion({ since, fixedIn }: Vulnerability, maintenance: Maintena
 }
 
 /**
- * Returns the version to upgrade to, from the same release line if that line is still maintained. The result is never
+ * Returns the version to upgrade to, from the same release line if that line is maintained and has every fix. The result is never
  * an older version, because a server cannot read the files that a newer version wrote.
  */
 function upgradeTarget(product: Product, version: string, isEndOfLife: boolean): string | undefined {
   const maintenance = ADVISORIES[product];
   const [defaultVersion = ''] = tagOf(IMAGES[product]).split('-', 1);
-  const newer = [...maintenance.vulnerabilities.flatMap(({ fixedIn }) => fixedIn), defaultVersion].filter(
-    (other) => !isAtLeast(version, other),
+  const { vulnerabilities } = maintenance;
+  const newer = [...vulnerabilities.flatMap(({ fixedIn }) => fixedIn), defaultVersion].filter(
+    (other) => !isAtLeast(version, other) && !vulnerabilities.some((one) => affectsVersion(one, maintenance, other)),
   );
   const sameLine = isEndOfLife
     ? []

@@ -14,7 +14,7 @@ test('the fleet of docs/fleets.md gets a folder per environment, and diff shows 
   expect(readdirSync(join(cwd, 'dist'))).toEqual(['dev', 'prod', 'staging']);
   expect(contents(join(cwd, 'dist'))['prod/shop/shop.k8s.yaml']).toContain('memory: 4Gi');
 
-  writeFileSync(join(cwd, 'charts/_base.yaml'), BASE.replace('8.2.10', '8.10.2'));
+  writeFileSync(join(cwd, 'charts/_base.yaml'), BASE.replace('8.2.13', '8.12.2'));
   writeFileSync(
     join(cwd, 'charts/dev/team1.yaml'),
     'extends: _env.yaml\nnamespace: team1\nengine: { redis: "7.4.11" }\n',

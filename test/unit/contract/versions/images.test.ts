@@ -22,12 +22,13 @@ test('the default images had no known problem on the date the table was last upd
 
 /** Each case has an image, the current date, parts of the expected warning, and the expected remedy. */
 const CASES: [string, string, string[], string][] = [
-  [`${REDIS}:8.2.2`, LAST_CHECKED, ['redis 8.2.2', 'CVE-2026-23479', 'CVE-2025-62507'], 'upgrade to 8.2.10 or newer'],
-  ['mirror.example:5000/hub/redis:8.2.1-alpine', LAST_CHECKED, ['CVE-2025-49844'], 'upgrade to 8.2.10 or newer'],
-  [`${REDIS}:7.4.9`, LAST_CHECKED, ['CVE-2026-81934'], 'upgrade to 7.4.11 or newer'],
-  [`${REDIS}:8.0.6`, '2026-12-01', ['CVE-2026-23479'], 'upgrade to 8.2.10 or newer'],
-  [`${REDIS}:8.0`, '2026-12-02', ['8.0 has had no security fixes since 2026-12-01'], 'upgrade to 8.2.10 or newer'],
-  [`${REDIS}:8.4.6`, LAST_CHECKED, ['since 2026-08-11', 'redis/redis#15673'], 'upgrade to 8.10.2 or newer'],
+  [`${REDIS}:8.2.2`, LAST_CHECKED, ['redis 8.2.2', 'CVE-2026-23479', 'CVE-2025-62507'], 'upgrade to 8.2.13 or newer'],
+  ['mirror.example:5000/hub/redis:8.2.1-alpine', LAST_CHECKED, ['CVE-2025-49844'], 'upgrade to 8.2.13 or newer'],
+  [`${REDIS}:7.4.9`, LAST_CHECKED, ['CVE-2026-81934'], 'upgrade to 8.2.13 or newer'],
+  [`${REDIS}:8.0.6`, '2026-12-01', ['CVE-2026-23479'], 'upgrade to 8.2.13 or newer'],
+  [`${REDIS}:8.0`, '2026-12-02', ['8.0 has had no security fixes since 2026-12-01'], 'upgrade to 8.2.13 or newer'],
+  [`${REDIS}:8.4.6`, LAST_CHECKED, ['since 2026-08-11', 'redis/redis#15673'], 'upgrade to 8.12.2 or newer'],
+  [`${REDIS}:8.2.10`, LAST_CHECKED, ['redis/redis#16307', 'run as the default user'], 'upgrade to 8.2.13 or newer'],
   ['valkey/valkey:8.0.13', LAST_CHECKED, ['CVE-2026-125944'], 'upgrade to 8.0.14 or newer'],
   ['valkey/valkey:8.1.12', LAST_CHECKED, ['CVE-2026-125944'], 'upgrade to 8.1.13 or newer'],
   ['valkey/valkey:9.1.1', LAST_CHECKED, ['GHSA-fq2f-crmw-q97r'], `upgrade to ${tagOf(IMAGES.valkey)} or newer`],
@@ -36,7 +37,7 @@ const CASES: [string, string, string[], string][] = [
   ['node:20-slim', LAST_CHECKED, ['node 20 has had no security fixes since 2026-04-30'], 'upgrade to 26.15.1 or newer'],
   ['node:26.11.1-slim', LAST_CHECKED, ['CVE-2026-111497'], 'upgrade to 26.15.1 or newer'],
   ['haproxy:3.1.17', LAST_CHECKED, ['since 2026-03-31'], 'upgrade to 3.2.26 or newer'],
-  [IMAGES.redis, '2031-01-01', ['since 2030-09-01'], 'upgrade to 8.10.2 or newer'],
+  [IMAGES.redis, '2031-01-01', ['since 2030-09-01'], 'upgrade to 8.12.2 or newer'],
   [IMAGES.haproxy, '2031-01-01', ['since 2030-06-30'], 'update cdk8s-redis-sentinel, or choose a newer version'],
 ];
 
@@ -49,8 +50,7 @@ test.each(CASES)('warns about %s on %s', (image, day, parts, remedy) => {
 
 test.each([
   `${REDIS}:8.2`,
-  `${REDIS}:7.4.11`,
-  `${REDIS}:8.10.2`,
+  `${REDIS}:8.10.5`,
   `${REDIS}:latest`,
   REDIS,
   'registry.example/in-house-cache:1.0.0',
@@ -122,4 +122,14 @@ describe('the Renovate configuration', () => {
     expect(images.length).toBeGreaterThan(0);
     expect(images.filter((image) => !Object.values<string>(IMAGES).includes(image))).toEqual([]);
   });
+});
+
+test.each([
+  ['8.2.9', false],
+  ['8.4.6', true],
+  ['8.4.7', false],
+  ['8.12.0', false],
+])('Redis %s is reported for the missing ACL check in transactions: %s', (version, isAffected) => {
+  const [found] = outdatedImages([`${REDIS}:${version}`], LAST_CHECKED);
+  expect(found?.message.includes('#15673')).toBe(isAffected);
 });
