@@ -108,4 +108,5 @@ export type {
 export { Sentinels, type SeparateSentinelsOptions } from './constructs/topology/sentinels.js';
 export { Drill, type DrillOptions, type VerificationOptions } from './constructs/verification/verification-options.js';
 export { Engine, type EngineKind, type EngineOptions } from './contract/engine/engine.js';
+export type { UnsafeCommand } from './contract/engine/unsafe-commands.js';
 export type { Component, Labels } from './contract/names.js';

@@ -1,6 +1,6 @@
 import { UNCONFINED_COMMANDS } from '../../constructs/topology/acl.js';
 import { EVENT_WINDOW_SECONDS } from '../../contract/conditions.js';
-import { FIELD_TTL_COMMANDS } from '../../contract/engine/directives.js';
+import { FIELD_TTL_COMMANDS, UNSAFE_COMMANDS } from '../../contract/engine/unsafe-commands.js';
 import type { KeyScan, KeySize, ServerEvidence, SlowCommand } from '../../contract/evidence.js';
 import { bytesText, memoryText, percentText, ratesOf } from '../../contract/workload.js';
 import { numberIn, pairsIn } from '../../redis/info.js';
@@ -374,6 +374,8 @@ function denialFix(reason: string, object: string): string {
     return "Give the channel the user's prefix, and add a pattern that the client subscribes to, exactly as it is, to `channels`. See docs/add-a-team.md#key-prefixes";
   if (Object.hasOwn(FIELD_TTL_COMMANDS, object))
     return 'Put the TTL on the key, or use Valkey. See docs/runbooks.md#a-client-gets-noperm';
+  if (UNSAFE_COMMANDS.some((command) => command === object))
+    return 'This command can lose data on some versions of Redis. See docs/guarantees.md#denied-commands';
   if (UNCONFINED_COMMANDS.includes(object.replace(/^pubsub\|.*/, 'pubsub')))
     return "This command would reach the other users' keys or channels. Avoid it, or give the application its own topology.";
   return "Grant it in the user's `commands`, or correct the application.";

@@ -1,10 +1,12 @@
 import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
 import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import { VOLUMES } from '../../constructs/kube/container.js';
+import { UNSAFE_COMMANDS } from '../../contract/engine/unsafe-commands.js';
 import { INSTANCE } from '../../contract/names.js';
 import { RELAY_READ_PORT } from '../../contract/ports.js';
 import { USER_LIST_KEY, type UserList } from '../../contract/users.js';
 import { containersOf, variableOf } from '../shared/kubernetes.js';
+import { listed } from '../shared/phrases.js';
 import { type DiffRule, type DiffSides, ifBoth, type RuleFinding } from './finding.js';
 import { type TopologyManifest, textOf } from './topology-manifest.js';
 
@@ -41,6 +43,19 @@ export const CLIENTS: readonly DiffRule[] = [
       to && from && usersOf(before).length + usersOf(after).length > 0
         ? passwordMove('The servers', to, from)
         : undefined,
+  },
+  {
+    area: 'clients',
+    field: 'users.acl unsafe commands',
+    read: (topology) => deniedCommands(topology).join(),
+    describe(_, __, { before, after }) {
+      const added = deniedCommands(after).filter((command) => !deniedCommands(before).includes(command));
+      if (added.length === 0) return;
+      return {
+        message: `Applications can no longer send ${listed(added.map((command) => command.toUpperCase()))}, which can lose data on this version of Redis`,
+        advice: 'If they do, see docs/guarantees.md#denied-commands',
+      };
+    },
   },
   {
     area: 'clients',
@@ -239,4 +254,9 @@ function relayChange({ isDurable }: TopologyManifest): RuleFinding {
 function usersOf(topology: TopologyManifest): string[] {
   const users: { name: string }[] = JSON.parse(topology.clientVariable('REDIS_USERS_JSON') ?? '[]');
   return users.map(({ name }) => name);
+}
+
+function deniedCommands(topology: TopologyManifest): string[] {
+  const rules = topology.configuration('users.acl').flatMap((line) => line.split(' '));
+  return UNSAFE_COMMANDS.filter((command) => rules.includes(`-${command}`));
 }

@@ -1,5 +1,4 @@
 import { CONFIRM_CHANNEL, MARK_KEY, RESERVED_PREFIX } from '../../contract/agent-keys.js';
-import { FIELD_TTL_COMMANDS } from '../../contract/engine/directives.js';
 import { MODULE_LOOKUPS } from '../../contract/users.js';
 import { ADMIN_USER, BACKUP_USER, VERIFICATION_USER } from '../../redis/internal-users.js';
 import type { AuthFacts } from '../agent/environment.js';
@@ -23,8 +22,8 @@ export interface AclProps {
    * @default false
    */
   readonly hasMoverUser?: boolean;
-  /** Whether applications may not give hash fields a TTL. @default false */
-  readonly deniesFieldTtls?: boolean;
+  /** The commands that a user gets only if its `commands` names them. @default - none */
+  readonly unsafeCommands?: readonly string[];
   /** Whether the servers load modules. @default false */
   readonly hasModules?: boolean;
   /** Whether the user `backup` is added. @default false */
@@ -208,7 +207,6 @@ function applicationPermissions(user: Omit<ApplicationUser, 'name'>, props: AclP
   const hasAllKeys = coversAllKeys(keys, 'R') && coversAllKeys(keys, 'W');
   const lookups = props.hasModules ? MODULE_LOOKUPS.map((name) => `+${name}`) : [];
   const chosen = user.commands ?? (hasAllKeys ? [...DEFAULT_USER_COMMANDS, ...lookups] : DEFAULT_COMMANDS);
-  const unsafe = props.deniesFieldTtls ? Object.keys(FIELD_TTL_COMMANDS) : [];
   const unconfined = [
     ...(coversAllKeys(keys, 'R') ? [] : UNCONFINED.reads),
     ...(coversAllKeys(keys, 'W') ? [] : UNCONFINED.writes),
@@ -224,7 +222,7 @@ function applicationPermissions(user: Omit<ApplicationUser, 'name'>, props: AclP
     ...channels.map((pattern) => `&${pattern}`),
     '-@all',
     ...chosen,
-    ...[...unconfined, ...unsafe].flatMap(denial),
+    ...[...unconfined, ...(props.unsafeCommands ?? [])].flatMap(denial),
     // Any other pattern that matches a control channel is a validation error.
     ...(channels.includes('*') && allowsPublish(chosen) ? publishExceptControlChannels() : []),
   ];

@@ -1,3 +1,4 @@
+import { FIELD_TTL_COMMANDS, unsafeCommandsOf } from '../../contract/engine/unsafe-commands.js';
 import { objectNames } from '../../contract/names.js';
 import type { Policy } from '../../contract/policy.js';
 import type { AgentFacts, AuthFacts } from '../agent/environment.js';
@@ -81,7 +82,10 @@ export function aclPropsOf(settings: TopologySettings): AclProps {
   return {
     defaultUser: authFacts(auth),
     engine: engine.kind,
-    deniesFieldTtls: engine.kind === 'redis' && !settings.allowHashFieldTtls,
+    unsafeCommands: [
+      ...(engine.kind === 'redis' && !settings.allowHashFieldTtls ? Object.keys(FIELD_TTL_COMMANDS) : []),
+      ...unsafeCommandsOf(engine).filter((command) => !settings.allowUnsafeCommands?.includes(command)),
+    ],
     hasModules: settings.modules.length > 0,
     // A topology with backups can be restored in place at any time, and a restore logs in as `mover`.
     hasMoverUser: hasFeeders(settings),

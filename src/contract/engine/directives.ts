@@ -10,8 +10,10 @@ interface Since {
 /**
  * Lists the directives that only some servers support, each with the engine and minimum version that it requires. A key
  * is a directive's name, optionally followed by a value.
+ *
+ * A test requires that an engine which the checks install has each of them. Otherwise only users would run the directive.
  */
-const SINCE: Readonly<Record<string, Since>> = {
+export const DIRECTIVES_SINCE: Readonly<Record<string, Since>> = {
   'hide-user-data-from-log': { version: '7.4.0' },
   'maxmemory-policy allkeys-lrm': { engine: 'redis', version: '8.6.0' },
   'maxmemory-policy volatile-lrm': { engine: 'redis', version: '8.6.0' },
@@ -31,7 +33,7 @@ export const DEFRAGMENTATION_SINCE: Readonly<Record<EngineKind, string>> = { red
  * @param directive the directive's name, or a line with its name and value
  */
 export function supportedSince(directive: string): Since | undefined {
-  return SINCE[directive];
+  return DIRECTIVES_SINCE[directive];
 }
 
 /**
@@ -52,25 +54,4 @@ export function withoutUnknown(configuration: string, engine: EngineKind, versio
   const isSupported = (line: string) =>
     [line, line.split(' ', 1).join()].every((each) => supports(each, engine, version));
   return lines.filter(isSupported).join('\n');
-}
-
-/** The commands that can give a hash field a TTL, each with the first version of Redis that has it. */
-export const FIELD_TTL_COMMANDS: Readonly<Record<string, string>> = {
-  hexpire: '7.4.0',
-  hexpireat: '7.4.0',
-  hpexpire: '7.4.0',
-  hpexpireat: '7.4.0',
-  hsetex: '8.0.0',
-  hgetex: '8.0.0',
-};
-
-/**
- * Removes the rules that deny one of `FIELD_TTL_COMMANDS` if this version lacks that command, because the server would
- * refuse to start. Pass the server's actual version.
- * @param userLine a `user` directive
- */
-export function withoutUnknownDenials(userLine: string, version: string): string {
-  return userLine.replace(/ -(h[a-z]+)(?= |$)/g, (rule, command: string) =>
-    isAtLeast(version, FIELD_TTL_COMMANDS[command] ?? version) ? rule : '',
-  );
 }

@@ -21,5 +21,6 @@ it.for(WITH_FIELD_TTLS)('field TTLs are denied only if a restart can lose a writ
 
   const counter = await server.ask('HGET', 'hash', 'counter');
   const { settings } = Topology.resolve({ name: 'cache', engine: engineOf(program) });
-  expect(aclPropsOf(settings as TopologySettings).deniesFieldTtls, `the counter is ${counter}`).toBe(counter !== '105');
+  const { unsafeCommands } = aclPropsOf(settings as TopologySettings);
+  expect(unsafeCommands?.includes('hexpire'), `the counter is ${counter}`).toBe(counter !== '105');
 });

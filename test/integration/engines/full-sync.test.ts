@@ -1,5 +1,6 @@
 // @module-tag long
 // The files of a replica that gets a full sync while clients write.
+import { Size } from 'cdk8s';
 import { describe, expect, it } from 'vitest';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
@@ -18,6 +19,8 @@ import { engineOf, searchPathOf } from './support.js';
 
 const SECOND_CHANNEL = 'dual-channel-replication-enabled';
 const LAST_AFFECTED_BUILD = '490e55ef';
+/** `backlog` plus `replicas` for a server with 256Mi, from docs/sizing.md. */
+const BUFFER_MIB = 60;
 const VALKEY_CHART = 'observed';
 const DURABLE_PROGRAMS = PROGRAMS.filter((program) => {
   const engine = engineOf(program);
@@ -65,6 +68,37 @@ describe.each(DURABLE_PROGRAMS)('$name', (program) => {
       expect.soft(await auditProblems(rehearsal)).toEqual([]);
       await restartAll(rehearsal);
       expect((await writer.report()).lost).toBe(0);
+    },
+  );
+});
+
+describe.each(DURABLE_PROGRAMS.filter(({ name }) => name.startsWith('valkey')))('$name', (program) => {
+  it.for([
+    [0.75, 1],
+    [1.25, 2],
+  ] as const)(
+    "durable syncs a replica while %d times the master's buffer is written, at attempt %d",
+    async ([share, attempts]) => {
+      const props = { engine: engineOf(program), memory: Size.mebibytes(256) };
+      const { rehearsal, master } = await healthyRehearsal(props, { searchPath: searchPathOf(program) });
+      const { view, servers } = rehearsal;
+      const [synced, other] = servers.filter((pod) => pod !== master) as [string, string];
+      const count = async (pod: string, field: string) => Number((await view.info(pod, 'default'))[field]);
+      await populate(rehearsal, master, 5000);
+      const before = await count(master, 'sync_full');
+      await view.redis(master, 'CONFIG', 'SET', 'rdb-key-save-delay', '2000');
+      await rehearsal.crashPod(synced);
+      rehearsal.start([synced]);
+      await rehearsal.until(async () => (await count(master, 'rdb_bgsave_in_progress')) === 1, 'no sync has begun');
+      await view.redis(master, 'CONFIG', 'SET', 'rdb-key-save-delay', '0');
+      for (let written = 0; written < share * BUFFER_MIB; written++) {
+        await view.redis(master, 'EVAL', "redis.call('SET', 'large', string.rep('x', 2 ^ 20))", '0');
+        const offset = await count(master, 'master_repl_offset');
+        await rehearsal.until(async () => (await count(other, 'master_repl_offset')) >= offset, `${other} lags`);
+      }
+      await rehearsal.healthy(120_000);
+      expect((await count(master, 'sync_full')) - before).toBe(attempts);
+      expect(await auditProblems(rehearsal)).toEqual([]);
     },
   );
 });

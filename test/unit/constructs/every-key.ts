@@ -46,6 +46,7 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   'images.nodeDirectory': 'images: { nodeDirectory: /opt/node }',
   defaultCpuLimit: 'defaultCpuLimit: 1',
   profile: 'profile: async',
+  allowUnsafeCommands: 'allowUnsafeCommands: [vadd]',
   allowHashFieldTtls: 'allowHashFieldTtls: true',
   internalSecret: 'internalSecret: mine',
   allowInsecureAuth: ['auth: none', '{ allowInsecureAuth: true, auth: none, network: open }'],

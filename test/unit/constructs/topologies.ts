@@ -55,6 +55,7 @@ export const EVERY_PROP: Required<
     clients: 'required',
   }),
   allowHashFieldTtls: true,
+  allowUnsafeCommands: ['vadd'],
   internalSecret: 'internal-passwords',
   allowInsecureAuth: true,
   persistence: Persistence.of({

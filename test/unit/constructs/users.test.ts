@@ -2,7 +2,7 @@ import { App, Chart } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-27';
 import { describe, expect, it } from 'vitest';
 import { clientVariables } from '../../../src/constructs/access/client-facts.js';
-import { withoutUnknownDenials } from '../../../src/contract/engine/directives.js';
+import { withoutUnknownDenials } from '../../../src/contract/engine/unsafe-commands.js';
 import { USER_LIST_KEY, type UserList, userSecretName } from '../../../src/contract/users.js';
 import {
   Auth,
@@ -15,6 +15,8 @@ import {
 } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
+const ALL_COMMANDS = { allowHashFieldTtls: true, allowUnsafeCommands: ['vadd'] } as const;
+
 const USERS = [
   { name: 'shop', keys: ['shop:*'], channels: ['shop:*'] },
   { name: 'report', keys: ['*'], secret: { name: 'report-redis' } },
@@ -23,7 +25,7 @@ const withUsers = (props: RedisSentinelProps = {}) =>
   synth({
     auth: Auth.fromSecret(undefined, { users: USERS }),
     metrics: { exporter: true },
-    allowHashFieldTtls: true,
+    ...ALL_COMMANDS,
     ...props,
   });
 
@@ -77,10 +79,10 @@ describe('ACL permissions', () => {
       );
     expect(shop).toEqual(['~shop:*', '&shop:*', ...defaults, ...unconfined]);
     expect(report?.slice(0, 2)).toEqual(['%R~*', '~[^r]*']);
-    expect(report).toEqual(rights(synth({ allowHashFieldTtls: true }).config, 'users.acl').default);
+    expect(report).toEqual(rights(synth(ALL_COMMANDS).config, 'users.acl').default);
     const granted = { keys: ['%R~a:*', 'b'], channels: [], commands: ['+get', '+config|get'] };
     const { odd } = rulesOf(
-      synth({ allowHashFieldTtls: true, auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...granted }] }) }),
+      synth({ ...ALL_COMMANDS, auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...granted }] }) }),
     );
     expect(odd).toEqual(['%R~a:*', '~b', '-@all', '+get', '+config|get', ...unconfined]);
   });
@@ -91,7 +93,7 @@ describe('ACL permissions', () => {
     [['+@all', '+pubsub|numsub', '-pubsub'], '-pubsub +pubsub|numsub -pubsub'],
   ])('with %j include no other subcommand of PUBSUB', (commands, end) => {
     const auth = Auth.fromSecret('x', { users: [{ name: 'odd', keys: ['odd:*'], commands }] });
-    const { odd = [] } = rulesOf(synth({ allowHashFieldTtls: true, auth }));
+    const { odd = [] } = rulesOf(synth({ ...ALL_COMMANDS, auth }));
     expect(odd.slice(-end.split(' ').length).join(' ')).toBe(end);
   });
 
@@ -343,4 +345,15 @@ it.each([
   ['8.0.0', 'user a +@all -hexpire -hset -hgetex'],
 ])('Redis %s gets no rule for a field TTL command that it lacks', (version, expected) => {
   expect(withoutUnknownDenials('user a +@all -hexpire -hset -hgetex', version)).toBe(expected);
+});
+
+it.each<[RedisSentinelProps, string[]]>([
+  [{ engine: Engine.redis('7.4') }, []],
+  [{}, ['-vadd']],
+  [{ engine: Engine.redis('8.8') }, ['-vadd', '-xdel', '-xdelex', '-xackdel']],
+  [{ engine: Engine.redis('8.10.5-alpine'), allowUnsafeCommands: ['vadd', 'xdel'] }, ['-xdelex', '-xackdel']],
+  [{ engine: Engine.redis('8.12.2') }, ['-vadd']],
+  [{ engine: Engine.valkey() }, []],
+])('the commands that lose data are denied on the affected versions: %j', (props, denied) => {
+  expect(rights(synth(props).config, 'users.acl').default?.filter((rule) => /^-[vx]/.test(rule))).toEqual(denied);
 });

@@ -41,6 +41,7 @@ dataSize: 100Mi
 profile: async
 auth: { secret: { name: a, key: b }, sentinels: { secret: { name: c } } }
 allowHashFieldTtls: true
+allowUnsafeCommands: [vadd]
 internalSecret: shop-internal
 allowInsecureAuth: true
 persistence:
@@ -129,6 +130,7 @@ annotations: { contact: shop@example.com }
     allowPlainText: true,
     tls: Tls.fromSecret('d', { clients: 'optional', transition: 'prefer', keys: { ca: 'e' } }),
     allowHashFieldTtls: true,
+    allowUnsafeCommands: ['vadd'],
     internalSecret: 'shop-internal',
     allowInsecureAuth: true,
     persistence: Persistence.of({

@@ -5,12 +5,13 @@ import {
   OLDEST_DURABLE_VERSION,
   OLDEST_VERSION,
 } from '../../../contract/engine/engine.js';
+import { UNSAFE_COMMANDS, type UnsafeCommand } from '../../../contract/engine/unsafe-commands.js';
 import { OLDEST_NODE_VERSION, REDIS_VERSION, VALKEY_VERSION } from '../../../contract/versions/images.js';
 import { isAtLeast } from '../../../contract/versions/version.js';
 import { EXPORTER_IMAGE, HAPROXY_IMAGE, mirrored, NODE_IMAGE, RCLONE_IMAGE } from '../../kube/images.js';
 import { type Alternatives, alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { hasFormat, hasToken } from '../../schema/tokens.js';
-import { flag, text } from '../../schema/value-kind.js';
+import { choice, flag, listOf, text } from '../../schema/value-kind.js';
 import { type Violation, violation } from '../../schema/violation.js';
 import type { ProfileSettings } from './profile.js';
 
@@ -75,6 +76,12 @@ export interface EngineProps {
    */
   readonly allowHashFieldTtls?: boolean;
   /**
+   * The commands that applications may send although they can lose data on this version of Redis. `vadd` loses the update
+   * of an existing element. On Redis 8.8 and 8.10, `xdel`, `xdelex` and `xackdel` can make the data files unloadable.
+   * @default - none
+   */
+  readonly allowUnsafeCommands?: readonly UnsafeCommand[];
+  /**
    * A registry to pull the official images from. It may include a path, such as `mirror.example.com/docker-hub`. It
    * also applies to the Docker Hub images that you set in other keys, but not to images from other registries.
    * @default - docker.io
@@ -97,7 +104,7 @@ export interface ImageSettings
 
 export interface EngineSettings
   extends Required<Pick<EngineProps, 'engine'>>,
-    Pick<EngineProps, 'registry' | 'allowHashFieldTtls'> {
+    Pick<EngineProps, 'registry' | 'allowHashFieldTtls' | 'allowUnsafeCommands'> {
   readonly images: ImageSettings;
 }
 
@@ -107,6 +114,7 @@ const NEWER_IMAGE = 'Choose a newer image, or remove the setting to use the defa
 export const engineKeys: EntriesOf<EngineProps> = {
   engine: either({ redis: Engine.redis(), valkey: Engine.valkey() }, engineOfVersion()),
   allowHashFieldTtls: flag(),
+  allowUnsafeCommands: listOf(choice(...UNSAFE_COMMANDS)),
   registry: text('mirror.example.com'),
   images: mapping<ImageOptions>(
     {
@@ -147,12 +155,14 @@ function engineOfVersion(): Alternatives<Engine> {
 export function resolveEngine({
   engine = Engine.redis(),
   allowHashFieldTtls,
+  allowUnsafeCommands,
   registry,
   images,
 }: EngineProps): EngineSettings {
   return {
     engine,
     allowHashFieldTtls,
+    allowUnsafeCommands,
     registry,
     images: {
       engine: mirrored(registry, images?.redis ?? engine.imageReference),

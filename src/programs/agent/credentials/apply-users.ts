@@ -1,19 +1,19 @@
 import type { UsersStatus } from '../../../contract/agent-status.js';
-import { FIELD_TTL_COMMANDS } from '../../../contract/engine/directives.js';
-import { MODULE_LOOKUPS, type UserEntry } from '../../../contract/users.js';
+import { FIELD_TTL_COMMANDS } from '../../../contract/engine/unsafe-commands.js';
+import type { UserEntry } from '../../../contract/users.js';
 import { USER_PREFIX } from '../../../redis/internal-users.js';
 import { describe, type Reply } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import { commonAclRules } from '../clients/relay-access.js';
 import type { Link } from '../connections/link.js';
-import { NO_DATA_ACCESS } from '../secrets/accounts.js';
+import { LATE_COMMANDS, NO_DATA_ACCESS } from '../secrets/accounts.js';
 import type { PasswordProcess } from '../state/observed-state.js';
 import { closeConnections } from './user-connections.js';
 
 export type AppliedUsers = Pick<UsersStatus, 'rejected' | 'isFenced'>;
 
 /** The commands in our own rules that a server may lack. */
-const OPTIONAL_COMMANDS = [...Object.keys(FIELD_TTL_COMMANDS), ...MODULE_LOOKUPS];
+const OPTIONAL_COMMANDS = [...Object.keys(FIELD_TTL_COMMANDS), ...LATE_COMMANDS];
 
 /** The commands that keep sending data to a connection after its user has lost the permission for them. */
 const FEEDS = [['MONITOR'], ['SYNC'], ['PSYNC', '?', '-1'], ['CLIENT', 'TRACKING', 'ON']];
@@ -54,14 +54,14 @@ function removal(name: string): string[][] {
 async function applyRules(context: AgentContext, link: Link): Promise<AppliedUsers> {
   const { accounts, knownUsers } = context;
   const { list, version } = knownUsers.shared;
-  if (list.users.length === 0 && accounts.defaultLookups.length === 0) return { rejected: [] };
+  if (list.users.length === 0 && accounts.lateDefaultRules.length === 0) return { rejected: [] };
   const [names, specs] = (await Promise.all([
     send(link, ['ACL', 'USERS']),
     send(link, ['COMMAND', 'INFO', ...OPTIONAL_COMMANDS]),
   ])) as [string[], Reply[]];
   const unknown = OPTIONAL_COMMANDS.filter((_, index) => !specs[index]);
   const isKnown = (rule: string) => !(/^[+-]/.test(rule) && unknown.includes(rule.slice(1)));
-  await send(link, ['ACL', 'SETUSER', 'default', ...accounts.defaultLookups.filter(isKnown)]);
+  await send(link, ['ACL', 'SETUSER', 'default', ...accounts.lateDefaultRules.filter(isKnown)]);
   // A migration has removed the users' write permissions, and later restores those that it has saved.
   if (list.users.length > 0 && names.some((name) => name.startsWith(USER_PREFIX)))
     return { rejected: [], isFenced: true };

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { withoutUnknown, withoutUnknownDenials } from '../../../contract/engine/directives.js';
+import { withoutUnknown } from '../../../contract/engine/directives.js';
+import { withoutUnknownDenials } from '../../../contract/engine/unsafe-commands.js';
 import { SENTINEL_SOCKET_FILE } from '../../../contract/paths.js';
 import { SERVER_SOCKET_FILE } from '../../../contract/relay.js';
 import { versionIn } from '../../../contract/versions/version.js';

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { UNSAFE_COMMANDS } from '../../../contract/engine/unsafe-commands.js';
 import { MODULE_LOOKUPS } from '../../../contract/users.js';
 import { derivedPassword, INTERNAL_USERS, type InternalUser } from '../../../redis/internal-users.js';
 import type { AgentSettings } from '../config/agent-settings.js';
@@ -9,6 +10,9 @@ import type { PasswordProcess } from '../state/observed-state.js';
 import { KnownUsers } from './known-users.js';
 import { hashOf, readSecret } from './passwords.js';
 import type { ListedUser, UserPasswords } from './user-passwords.js';
+
+/** The commands whose rules a server gets only once it runs, because its version does not show whether it has them. */
+export const LATE_COMMANDS: readonly string[] = [...MODULE_LOOKUPS, ...UNSAFE_COMMANDS];
 
 /** The ACL templates in the configuration directory. They list the default user and the topology's own users, without passwords. */
 const ACL_TEMPLATES: Readonly<Record<PasswordProcess, string>> = {
@@ -62,9 +66,9 @@ export class Accounts {
     private readonly userPasswords: UserPasswords,
   ) {}
 
-  /** The default user's rules for `MODULE_LOOKUPS`, which are left out of `redis.conf`. */
-  get defaultLookups(): string[] {
-    return defaultRules(this.settings, 'server').split(' ').filter(isLookup);
+  /** The default user's rules for `LATE_COMMANDS`, which are left out of `redis.conf`. */
+  get lateDefaultRules(): string[] {
+    return defaultRules(this.settings, 'server').split(' ').filter(isLate);
   }
 
   /**
@@ -130,7 +134,7 @@ export class Accounts {
 
   private userLine(part: PasswordProcess, { name, permissions }: UserTemplate): string {
     const passwords = hasNoPassword(permissions) ? [] : this.passwordRulesOf(part, name);
-    return ['user', name, ...passwords, ...permissions.split(' ').filter((rule) => !isLookup(rule))].join(' ');
+    return ['user', name, ...passwords, ...permissions.split(' ').filter((rule) => !isLate(rule))].join(' ');
   }
 
   private internalHashes(user: InternalUser): string[] {
@@ -186,8 +190,8 @@ function hasNoPassword(permissions: string): boolean {
   return NO_PASSWORD.test(permissions);
 }
 
-function isLookup(rule: string): boolean {
-  return MODULE_LOOKUPS.some((command) => rule === `+${command}`);
+function isLate(rule: string): boolean {
+  return /^[+-]/.test(rule) && LATE_COMMANDS.includes(rule.slice(1));
 }
 
 function defaultRules(settings: AccountSettings, part: PasswordProcess): string {

@@ -88,6 +88,7 @@ export const CASES: readonly Case[] = [
     /permissions of shop change/,
   ],
   ['users in steps', `${USERS}, defaultUser: used }`, `${USERS} }`, 'clients', 'change', /default user is disabled/],
+  ['unsafe commands', 'allowUnsafeCommands: [vadd]', '', 'clients', 'change', /can no longer send VADD, which/],
   ['field TTLs', 'allowHashFieldTtls: true', '', 'clients', 'change', /can no longer give hash fields a TTL/],
   ['another internal Secret', '', 'internalSecret: mine', 'topology', 'change', /from the Secret mine instead of/],
   ['no password', '', 'auth: none', 'topology', 'danger', /require no password/],

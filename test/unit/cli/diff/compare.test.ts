@@ -93,6 +93,8 @@ it('every rule has a test case', () => {
   );
   // No topology file changes the protocol, so stopped.test.ts has that case.
   told.add('topology agent PROTOCOL');
+  // The same goes for this directive, and versions.test.ts.
+  told.add('volumes redis.conf dual-channel-replication-enabled');
   expect(RULES.map(({ area, field }) => `${area} ${field}`).filter((rule) => !told.has(rule))).toEqual([]);
 });
 
