@@ -1,8 +1,8 @@
 // @module-tag long
 // Follows docs/add-a-team.md. The pods mount BullMQ and Celery from this machine, because no registry is needed then.
 import { execFileSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { chmodSync, copyFileSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import * as cdk8s from 'cdk8s';
 import * as plus from 'cdk8s-plus-34';
 import { transformSync } from 'esbuild';
@@ -95,6 +95,10 @@ async function applications() {
     chmodSync(join(work, name), 0o666);
   }
   const python = execFileSync('python3.15', ['-c', 'import sys; print(sys.base_prefix, end="")']).toString();
+  // The image lacks some of the libraries that Python links to.
+  const linked = execFileSync('sh', ['-c', 'ldd bin/python3.15 lib/python3.15/lib-dynload/*.so'], { cwd: python });
+  for (const library of new Set(linked.toString().match(/\/\S+\/lib(expat|ffi|mpdec|sqlite3)\.so\S*/g)))
+    copyFileSync(library, join(work, basename(library)));
   const mounts = {
     '/work': work,
     '/work/node_modules': join(`${await installedBullMq()}`, 'node_modules'),
@@ -119,7 +123,10 @@ async function applications() {
       resources: {},
     });
     Object.assign(container, { command: commands[object.metadata.name], securityContext: { runAsUser: 1000 } });
-    container.env.push({ name: 'PYTHONPATH', value: '/packages' }, { name: 'LD_LIBRARY_PATH', value: '/python/lib' });
+    container.env.push(
+      { name: 'PYTHONPATH', value: '/packages' },
+      { name: 'LD_LIBRARY_PATH', value: '/python/lib:/work' },
+    );
     for (const [index, [mountPath, path]] of Object.entries(mounts).entries()) {
       spec.volumes.push({ name: `local-${index}`, hostPath: { path: realpathSync(path) } });
       container.volumeMounts.push({ name: `local-${index}`, mountPath });
@@ -217,12 +224,12 @@ it.runIf(process.env.CLUSTER_NETWORK && hasCurrentPython)(
       shell.must(rotate, answering([/\[y\/N\]/, 'y'])),
       shell.must(example('docs/day-2.md', 'rotate production', { production: 'production --user shop' }), CONFIRMED),
     ]);
-    expect(resumed).toMatch(/Continuing an interrupted rotation.*Restarting deployment\/worker/s);
+    expect.soft(resumed).toMatch(/Continuing an interrupted rotation.*Restarting deployment\/worker/s);
     expect([await logins('data', oldOfData), await logins('shop', oldOfShop)]).toEqual([0, 0]);
     await Promise.all([works('shop'), works('worker')]);
     done('both passwords are rotated');
 
-    expect(logOf('worker').filter((line) => line !== 'ok')).toEqual([]);
+    expect.soft(logOf('worker').filter((line) => line !== 'ok')).toEqual([]);
     const ofData = await passwordOf('data');
     await data.run(['delete', 'deployment', 'worker']);
     await apply(withoutTeam);
@@ -236,10 +243,10 @@ it.runIf(process.env.CLUSTER_NETWORK && hasCurrentPython)(
     await works('shop');
     done('the team is removed');
 
-    expect(await shell.until('cdkrs status production', /^production: healthy/)).not.toMatch(/ACL users|rotation/);
-    expect(await servers()).toEqual(before);
+    expect.soft(await shell.until('cdkrs status production', /^production: healthy/)).not.toMatch(/ACL users|rotation/);
+    expect.soft(await servers()).toEqual(before);
     const shop = logOf('shop').slice(startupLines);
-    expect(shop.filter((line) => line !== 'ok')).toEqual([]);
+    expect.soft(shop.filter((line) => line !== 'ok')).toEqual([]);
     done(`the shop has finished ${shop.length} jobs, and the team ${logOf('worker').length}`);
   },
   1_200_000,
