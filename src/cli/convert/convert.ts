@@ -1,6 +1,7 @@
 import { stringify } from 'yaml';
 import { ReadContext } from '../../constructs/schema/read-context.js';
 import { isMapping } from '../../constructs/schema/value-kind.js';
+import { aclPropsOf } from '../../constructs/topology/members.js';
 import { GROUPS, type NamedProps, topologyKeys } from '../../constructs/topology/props.js';
 import { Topology, type TopologySettings } from '../../constructs/topology/settings.js';
 import { clientLabels, objectNames } from '../../contract/names.js';
@@ -92,6 +93,7 @@ export function convert(text: string, name: string, from?: string, section?: str
       ...draft.notes,
       ...source.format.differences(draft, settings),
       DATA_COMMANDS_ONLY,
+      ...(aclPropsOf(settings).deniesFieldTtls ? [NO_FIELD_TTLS] : []),
       ...(settings.network.isClosed ? [`only pods with the label ${clientLabel(name)} may connect`] : []),
     ],
     taken: Object.fromEntries([...draft.taken].map(([key, place]) => [inFile(source, key), place])),
@@ -106,6 +108,7 @@ export function convert(text: string, name: string, from?: string, section?: str
 }
 
 const DATA_COMMANDS_ONLY = 'the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can';
+const NO_FIELD_TTLS = 'HEXPIRE and other TTLs on hash fields are denied; see `allowHashFieldTtls`, or use Valkey';
 
 function clientLabel(name: string): string {
   return Object.entries(clientLabels(name))
