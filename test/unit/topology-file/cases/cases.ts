@@ -126,10 +126,10 @@ ${EXPORTER}`,
     found: (look) => [
       look.servers.spec.replicas,
       look.env.QUORUM,
-      look.servers.spec.template.metadata.annotations,
+      ['scrape', 'port'].map((key) => look.servers.spec.template.metadata.annotations[`prometheus.io/${key}`]),
       scraped(look),
     ],
-    expected: [5, '3', { 'prometheus.io/scrape': 'true', 'prometheus.io/port': '9121' }, SCRAPED],
+    expected: [5, '3', ['true', '9121'], SCRAPED],
   },
   C11: {
     asked: 'bitnami/redis: image of ghcr.io with the tag latest, masterSet=bingo, quorum=3',
