@@ -93,7 +93,7 @@ export function convert(text: string, name: string, from?: string, section?: str
       ...draft.notes,
       ...source.format.differences(draft, settings),
       DATA_COMMANDS_ONLY,
-      ...(aclPropsOf(settings).deniesFieldTtls ? [NO_FIELD_TTLS] : []),
+      ...(aclPropsOf(settings).unsafeCommands?.includes('hexpire') ? [NO_FIELD_TTLS] : []),
       ...(settings.network.isClosed ? [`only pods with the label ${clientLabel(name)} may connect`] : []),
     ],
     taken: Object.fromEntries([...draft.taken].map(([key, place]) => [inFile(source, key), place])),

@@ -4,6 +4,7 @@
 # - failover starts when the master has not replied for 3s; the chart waited 10s
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
+# - HEXPIRE and other TTLs on hash fields are denied; see `allowHashFieldTtls`, or use Valkey
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 masterName: argocd
 # As in the old installation, a failover can lose acknowledged writes. `durable` loses none, but does not fit

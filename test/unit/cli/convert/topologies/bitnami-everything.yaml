@@ -2,6 +2,7 @@
 # Defaults that differ:
 # - each server needs its own node; set `spread: preferred` for soft anti-affinity, as in the chart
 # - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
+# - HEXPIRE and other TTLs on hash fields are denied; see `allowHashFieldTtls`, or use Valkey
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 namespace: caches
 clusterDomain: example.local

@@ -5,6 +5,7 @@
 # - each server needs its own node; set `spread: preferred` for soft anti-affinity, as in the chart
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
+# - HEXPIRE and other TTLs on hash fields are denied; see `allowHashFieldTtls`, or use Valkey
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 maxmemoryPolicy: volatile-ttl
 # As in the old installation, a failover can lose acknowledged writes. `durable` loses none, but does not fit

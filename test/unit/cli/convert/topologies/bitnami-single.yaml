@@ -4,6 +4,7 @@
 # - each server needs its own node; set `spread: preferred` for soft anti-affinity, as in the chart
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
+# - HEXPIRE and other TTLs on hash fields are denied; see `allowHashFieldTtls`, or use Valkey
 memory: 768Mi
 # No acknowledged write is lost, but a write now waits for a disk and a replica. `async` replies without
 # waiting, as the old installation did.

@@ -1,6 +1,7 @@
 # Converted from objects of Opstree's operator.
 # Defaults that differ:
 # - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
+# - HEXPIRE and other TTLs on hash fields are denied; see `allowHashFieldTtls`, or use Valkey
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 masterName: main
 resources:

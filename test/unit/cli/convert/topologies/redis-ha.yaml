@@ -2,6 +2,7 @@
 # Defaults that differ:
 # - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - the default user cannot send CONFIG or other administrative commands; `cdkrs cli` can
+# - HEXPIRE and other TTLs on hash fields are denied; see `allowHashFieldTtls`, or use Valkey
 # - only pods with the label cdk8s-redis-sentinel/client-cache: "true" may connect
 masterName: main
 engine: { redis: 7.2.4-alpine, image: public.ecr.aws/docker/library/redis }
