@@ -202,6 +202,8 @@ it.each([
     host.advance().reply(master, { link: 1 });
   };
   for (const session of sessions) send(session, 'SET key value', OK);
+  // Until their writes have finished, the sessions of earlier tests are alive.
+  await nextTurn();
   const before = liveMemory();
   for (let round = 0; round < 500; round++) {
     for (const session of sessions) send(session, line, reply);
@@ -209,7 +211,9 @@ it.each([
   }
   const after = liveMemory();
   expect(sessions.map(({ client }) => client.takeWritten()).join('')).toBe('');
-  expect(after.heapUsed + after.arrayBuffers - before.heapUsed - before.arrayBuffers).toBeLessThan(budget.used);
+  const growth = after.heapUsed + after.arrayBuffers - before.heapUsed - before.arrayBuffers;
+  expect(growth).toBeLessThan(budget.used);
+  expect(growth).toBeGreaterThan(budget.used / 20);
 });
 
 it('keeps the unanswered requests of a client within the budget', async () => {
