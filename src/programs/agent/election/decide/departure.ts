@@ -34,22 +34,24 @@ export function isNeededForWrites(observed: ObservedState, own: AgentReport): bo
   if (own.ordinal >= size || !isWritable(observed) || !members.some(({ canServe }) => canServe)) return false;
   // If several pods are stopping, the highest ordinals stay, because the others are the ones that return after a scale-down.
   const staying = members.filter((peer) => peer.canServe || (peer.isStopping && peer.ordinal > own.ordinal));
-  return staying.length <= required || scaledDown([own, ...peers], required).length > 0;
+  return staying.length <= required || scaledDown([own, ...peers], size, required).length > 0;
 }
 
 /** Returns the replicas that this master should move to in a scale-down. Undefined if there are none. */
 export function scaledDownReplicas(observed: ObservedState, own: AgentReport): readonly number[] | undefined {
-  const found = scaledDown([own, ...recentReports(observed)], observed.plan.minReplicas).filter(
+  const found = scaledDown([own, ...recentReports(observed)], own.size, observed.plan.minReplicas).filter(
     (peer) => peer.hasCaughtUp && peer.canServe && !peer.skipped && !peer.hasLeftSlowDisk && !hasSickDisk(peer),
   );
   return found.length > 0 ? found.map(({ ordinal }) => ordinal) : undefined;
 }
 
-/** Returns the pods whose configuration has so few servers that a master with `required` replicas could spare none. */
-function scaledDown(reports: readonly AgentReport[], required: number): AgentReport[] {
+/** Returns the pods whose configuration has fewer servers than the master's, so few that the master could spare none. */
+function scaledDown(reports: readonly AgentReport[], masterSize: number, required: number): AgentReport[] {
   const staying = reports.filter(({ isStopping }) => !isStopping);
   // During a scale-up, the smaller configuration is the old one, and the pods beyond it are not stopping.
-  return staying.filter(({ size }) => required > spareLimit(size) && staying.every(({ ordinal }) => ordinal < size));
+  return staying.filter(
+    ({ size }) => size < masterSize && required > spareLimit(size) && staying.every(({ ordinal }) => ordinal < size),
+  );
 }
 
 /** Returns the most replicas that a master can require if one of `size` servers is restarting. Synthesis allows no more. */
