@@ -19,21 +19,21 @@ it.for(['durable', 'async'])(
     const { topology, shell } = await workspace(`scaling-${profile}`, fileOf(3));
     await topology.apply();
     await Promise.all([topology.verified(within(120)), topology.client.start()]);
-    const load = await Load.start(topology.client, 'scaling', { writers: 2 });
-    const windows = [];
+    const pauses: number[] = [];
     for (const servers of [5, 3]) {
+      const load = await Load.start(topology.client, `to-${servers}`, { writers: 2 });
       const began = Date.now();
       await topology.become(RenderedTopology.from(objectsOf(fileOf(servers)) as unknown as KubeObject[], 'scaling'));
       await topology.verified(within(300));
       const revisions = (await topology.pods()).map(({ metadata }) => metadata.labels?.['controller-revision-hash']);
       const updated = await shell.must("kubectl get statefulset cache -o jsonpath='{.status.updateRevision}'");
       expect(revisions, 'the pods when the Job passed').toEqual(Array(servers).fill(updated));
-      windows.push(load.clock.there(`to ${servers}`, began, Date.now()));
+      const window = load.clock.there(`to ${servers}`, began, Date.now());
+      const { acknowledged, lost, outages } = check(await load.stop(), [window]);
+      pauses.push(Math.round(Math.max(...outages.map(({ ms }) => ms))));
+      console.log(`${profile}, to ${servers}: ${lost.length} of ${acknowledged} lost, paused for ${pauses.at(-1)} ms`);
+      expect(lost).toEqual([]);
     }
-    const { acknowledged, lost, outages } = check(await load.stop(), windows);
-    const pauses = outages.map(({ ms }) => Math.round(ms));
-    console.log(`${profile}: ${lost.length} of ${acknowledged} writes lost; longest pauses in ms: ${pauses}`);
-    expect(lost).toEqual([]);
     expect(Math.max(...pauses)).toBeLessThan(within(MAX_PAUSE_MS));
     expect(await shell.must('kubectl get pods --field-selector=status.phase=Failed -o name')).toBe('');
   },
