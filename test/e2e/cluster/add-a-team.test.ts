@@ -67,6 +67,7 @@ worker.wait()
 /** Runs the page's TypeScript after an edit, and returns its objects. */
 function objectsOf(edit: (main: string) => string): PlainObject[] {
   const main = edit(documentedMain(PAGE, 'new RedisSentinel'))
+    .replace("name: 'production',", "$& spread: 'preferred',")
     .replaceAll(/(?<=namespace: |deployment\('shop', )'redis'/g, `'${REDIS}'`)
     .replaceAll(/(?<=namespaces: \[|deployment\('worker', )'data'/g, `'${DATA}'`);
   const charts: cdk8s.Chart[] = [];
