@@ -2,7 +2,13 @@
 
 import { BlockList, isIP } from 'node:net';
 import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
-import type { NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
+import type { LabelSelector } from 'kubernetes-types/meta/v1.js';
+import type {
+  IPBlock,
+  NetworkPolicyPeer,
+  NetworkPolicyPort,
+  NetworkPolicySpec,
+} from 'kubernetes-types/networking/v1.js';
 import { topologyOf } from '../../contract/names.js';
 import * as PORTS from '../../contract/ports.js';
 import { findObject, type KubeObject } from '../shared/kubernetes.js';
@@ -12,18 +18,19 @@ import { type TopologyManifest, textOf } from './topology-manifest.js';
 interface Opening {
   readonly direction: 'from' | 'to';
   readonly peer?: NetworkPolicyPeer;
-  readonly port?: string;
+  readonly port?: NetworkPolicyPort;
 }
 
 const NAMESPACE_LABEL = 'kubernetes.io/metadata.name';
 
 /** Describes the traffic that only the new version allows. */
 export function* newOpenings(before: TopologyManifest, after: TopologyManifest): Generator<string> {
-  if (!before.find('NetworkPolicy', before.names.networkPolicy)) return;
-  if (!after.find('NetworkPolicy', after.names.networkPolicy)) yield 'all NetworkPolicies are removed';
+  const [wasIsolated, isIsolated] = [before, after].map((one) => one.find('NetworkPolicy', one.names.networkPolicy));
+  if (wasIsolated && !isIsolated) yield 'all NetworkPolicies are removed';
   for (const object of after.objects.filter(({ metadata }) => topologyOf(metadata.labels) === after.name)) {
     const old = findObject(before.objects, { kind: object.kind, name: object.metadata.name });
-    if (!old || (object.kind === 'Service' && (old.spec as ServiceSpec).type !== 'LoadBalancer')) continue;
+    if (!old || (object.kind === 'Service' ? (old.spec as ServiceSpec).type !== 'LoadBalancer' : !wasIsolated))
+      continue;
     const allowed = openingsOf(old);
     for (const opening of openingsOf(object)) {
       if (allowed.some((other) => covers(other, opening))) continue;
@@ -50,7 +57,7 @@ function ofRule(direction: Opening['direction'], peers: NetworkPolicyPeer[] = []
   // The topology's own pods come and go with its features.
   const others = peers.filter(({ podSelector }) => topologyOf(podSelector?.matchLabels) === undefined);
   return (peers.length === 0 ? [undefined] : others.flatMap(byNamespace)).flatMap((peer) =>
-    (ports.length === 0 ? [undefined] : ports.map(portClass)).map((port): Opening => ({ direction, peer, port })),
+    (ports.length === 0 ? [undefined] : ports).map((port): Opening => ({ direction, peer, port })),
   );
 }
 
@@ -70,19 +77,39 @@ const DATA_PORTS: readonly unknown[] = [
 ];
 const METRICS_PORTS: readonly unknown[] = [PORTS.AGENT_PORT, PORTS.EXPORTER_PORT, PORTS.GATEWAY_PORT];
 
-/** Treats the ports of one audience alike, because a change of profile or an exporter adds some for the same peers. */
-function portClass({ port, endPort, protocol = 'TCP' }: NetworkPolicyPort): string {
-  if (endPort === undefined && DATA_PORTS.includes(port)) return 'data';
-  return endPort === undefined && METRICS_PORTS.includes(port) ? 'metrics' : `${protocol} ${port}-${endPort}`;
+function covers(old: Opening, { direction, peer, port }: Opening): boolean {
+  if (old.direction !== direction || (old.port && !(port && coversPort(old.port, port)))) return false;
+  if (!old.peer || !peer) return !old.peer;
+  const { ipBlock, namespaceSelector, podSelector = {} } = old.peer;
+  if (ipBlock || peer.ipBlock) return !!ipBlock && !!peer.ipBlock && coversBlock(ipBlock, peer.ipBlock);
+  // A missing namespace selector stands for the topology's namespace, and an empty one for all namespaces.
+  const coversNamespaces = namespaceSelector
+    ? coversSelector(namespaceSelector, peer.namespaceSelector)
+    : !peer.namespaceSelector;
+  return coversNamespaces && coversSelector(podSelector, peer.podSelector);
 }
 
-function covers(old: Opening, { direction, peer, port }: Opening): boolean {
-  if (old.direction !== direction || (old.port !== undefined && old.port !== port)) return false;
-  if (!old.peer || !peer) return !old.peer;
-  if (old.peer.ipBlock && peer.ipBlock && !old.peer.ipBlock.except)
-    return contains(old.peer.ipBlock.cidr, peer.ipBlock.cidr);
-  // An empty selector differs from a missing one.
-  return textOf([Object.keys(old.peer).sort(), old.peer]) === textOf([Object.keys(peer).sort(), peer]);
+function coversPort(outer: NetworkPolicyPort, { port, endPort = port as number, protocol = 'TCP' }: NetworkPolicyPort) {
+  if ((outer.protocol ?? 'TCP') !== protocol) return false;
+  if (outer.port === undefined) return true;
+  if (outer.endPort !== undefined) return Number(outer.port) <= Number(port) && endPort <= outer.endPort;
+  // The ports of one audience count as one, because a change of profile or an exporter adds some for the same peers.
+  const audience = [DATA_PORTS, METRICS_PORTS].find((ports) => ports.includes(outer.port)) ?? [outer.port];
+  return endPort === port && audience.includes(port);
+}
+
+/** Whether `inner` has all requirements of `outer`, so that it selects no more. */
+function coversSelector(outer: LabelSelector, inner: LabelSelector = {}): boolean {
+  const requirements = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector) =>
+    new Set([...Object.entries(matchLabels), ...matchExpressions].map(textOf));
+  return requirements(outer).isSubsetOf(requirements(inner));
+}
+
+function coversBlock({ cidr, except = [] }: IPBlock, inner: IPBlock): boolean {
+  const staysExcluded = (range: string) =>
+    inner.except?.some((other) => contains(other, range)) ||
+    !(contains(range, inner.cidr) || contains(inner.cidr, range));
+  return contains(cidr, inner.cidr) && except.every(staysExcluded);
 }
 
 function contains(outer: string, inner: string): boolean {

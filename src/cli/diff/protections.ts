@@ -2,10 +2,12 @@
 
 import type { CronJobSpec } from 'kubernetes-types/batch/v1.js';
 import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
+import { matches } from '../../constructs/auth/control-names.js';
 import { Schedule } from '../../constructs/kube/schedule.js';
 import { TLS_CLIENTS } from '../../constructs/tls/tls.js';
 import { isExposed } from '../../constructs/topology/props/plain-text.js';
 import { topologyOf } from '../../contract/names.js';
+import type { UserEntry } from '../../contract/users.js';
 import { containersOf, podSpecsIn, variableOf } from '../shared/kubernetes.js';
 import { listed } from '../shared/phrases.js';
 import { TLS_STAGES } from '../shared/stages.js';
@@ -48,8 +50,14 @@ const DAY_SECONDS = 86_400;
 function backups(topology: TopologyManifest): Strengths {
   const scheduled = (name: string) => {
     const spec = topology.find('CronJob', name)?.spec as CronJobSpec | undefined;
-    const gap = spec && !spec.suspend ? Schedule.parse(spec.schedule)?.longestGap : undefined;
-    return gap === undefined ? undefined : { gap, containers: podSpecsIn(spec).flatMap(containersOf) };
+    const schedule = spec && !spec.suspend ? Schedule.parse(spec.schedule) : undefined;
+    return (
+      schedule && {
+        gap: schedule.longestGap,
+        meanGap: schedule.meanGap,
+        containers: podSpecsIn(spec).flatMap(containersOf),
+      }
+    );
   };
   const backup = scheduled(topology.names.backup);
   const exists = { 'no more backups are taken': backup !== undefined };
@@ -59,13 +67,21 @@ function backups(topology: TopologyManifest): Strengths {
   const kept = (variable: string) => (isPruned ? Number(variableOf(backup.containers, variable) ?? 0) : Infinity);
   // Each rule keeps one backup for each period that has one.
   const reach = (variable: string, days: number) => kept(variable) * Math.max(backup.gap, days * DAY_SECONDS);
-  const reaches = [reach('KEEP', 0), reach('KEEP_DAILY', 1), reach('KEEP_WEEKLY', 7), reach('KEEP_MONTHLY', 30)];
+  const reaches = [
+    kept('KEEP') * backup.meanGap,
+    reach('KEEP_DAILY', 1),
+    reach('KEEP_WEEKLY', 7),
+    reach('KEEP_MONTHLY', 30),
+  ];
   // A backup stays if any rule keeps it, so a rule counts together with the finer ones.
   const reachOfFirst = (rules: number) => Math.max(...reaches.slice(0, rules));
   return {
     ...exists,
-    'backups are taken less often': -backup.gap,
-    'fewer recent backups are kept': kept('KEEP'),
+    'backups are taken less often': -backup.meanGap,
+    'the longest time between two backups grows': -backup.gap,
+    ...(backup.meanGap < DAY_SECONDS
+      ? { 'fewer recent backups are kept': kept('KEEP') }
+      : { 'fewer backups are kept': Math.max(kept('KEEP'), kept('KEEP_DAILY')) }),
     'daily backups reach back less far': backup.gap > DAY_SECONDS ? undefined : reachOfFirst(2),
     'weekly backups reach back less far':
       kept('KEEP_WEEKLY') > 0 || kept('KEEP_MONTHLY') > 0 ? reachOfFirst(3) : undefined,
@@ -94,19 +110,34 @@ function encryption(topology: TopologyManifest): Strengths {
 
 function authentication(topology: TopologyManifest): Strengths {
   const password = topology.setting('PASSWORD_FILE');
-  const limits = (userListOf(topology)?.users ?? []).flatMap(({ name, rules }) => [
-    [`the user ${name} can read all keys`, !/(^| )(%RW?)?~\*( |$)/.test(rules)],
-    [
-      `the user ${name} gets administrative commands`,
-      !/\+@(all|admin|dangerous)(?!.* -@(all|admin|dangerous))/.test(rules),
-    ],
-  ]);
   return {
     'the servers require no password': password !== 'none',
     'the Sentinels require no password': (topology.setting('SENTINEL_PASSWORD_FILE') ?? password) !== 'none',
     'the manifests contain the password': !inventoryOf(topology.objects).some((name) => name.startsWith('Secret ')),
     'the default user can log in again': isDefaultDisabled(topology),
-    ...Object.fromEntries(limits),
+    ...Object.assign({}, ...(userListOf(topology)?.users ?? []).map(permissions)),
+  };
+}
+
+/** The administrative commands that reveal passwords or all data, or that control the server. */
+const ADMINISTRATIVE = [
+  ...['acl|setuser', 'config|get', 'config|set', 'module|load', 'client|kill', 'client|pause'],
+  ...['monitor', 'psync', 'sync', 'replicaof', 'slaveof', 'failover', 'shutdown'],
+];
+
+function permissions({ name, rules }: UserEntry): Strengths {
+  const words = rules.split(' ');
+  // No pattern can contain the character 0x01, so only a pattern without a prefix matches it.
+  const reachesAll = (sign: RegExp) => words.some((word) => sign.test(word) && matches(word.replace(sign, ''), '\x01'));
+  const isAllowed = (command: string) => {
+    const names = [command, command.replace(/\|.*/, ''), '@all', '@admin', '@dangerous', '@slow'];
+    return words.findLast((word) => /^[+-]/.test(word) && names.includes(word.slice(1)))?.startsWith('+');
+  };
+  return {
+    [`the user ${name} can read all keys`]: !reachesAll(/^(%RW?)?~/),
+    [`the user ${name} can change all keys`]: !reachesAll(/^(%R?W)?~/) && !/\+(flushall|flushdb|swapdb)\b/.test(rules),
+    [`the user ${name} can use all channels`]: !reachesAll(/^&/),
+    [`the user ${name} gets administrative commands`]: -ADMINISTRATIVE.filter(isAllowed).length,
   };
 }
 
@@ -122,7 +153,10 @@ function persistence(topology: TopologyManifest): Strengths {
     'writes reach the disk later': hasLog
       ? topology.isDurable || topology.directive('appendfsync') === 'always'
       : undefined,
-    'snapshots are taken less often, or never': -snapshotInterval(topology),
+    'writes do not reach the disk during a rewrite': topology.directive('no-appendfsync-on-rewrite') !== 'yes',
+    // These names differ if the values are not comparable: an append-only file replaces snapshots, and a majority shrinks.
+    [`${hasLog ? 'additional ' : ''}snapshots are taken less often, or never`]: -snapshotInterval(topology),
+    [`a write needs fewer replicas among the ${topology.servers} servers`]: replicas > 0 ? replicas : undefined,
     'a master accepts writes without a replica': replicas > 0,
     'an isolated master accepts writes for longer':
       topology.isDurable || !(replicas > 0) ? undefined : -Number(topology.setting('MAX_LAG')),

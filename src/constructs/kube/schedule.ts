@@ -26,26 +26,25 @@ const MACROS: Readonly<Record<string, string>> = {
 };
 
 const DAY_SECONDS = 24 * 3600;
-/**
- * The number of years that are searched for the longest gap between a schedule's runs. It is chosen to include at least
- * two leap days.
- */
-const YEARS = 9;
+/** The 28 years after which leap days and weekdays repeat, in days. */
+const CALENDAR_CYCLE_DAYS = 28 * 365.25;
 
-/** The schedule of a CronJob, in UTC. It is parsed only to find the longest time between two runs. */
+/** The schedule of a CronJob, in UTC. It is parsed only to find the time between its runs. */
 export class Schedule {
   /** Parses a cron expression. Returns undefined if it is invalid or matches no date. */
   static parse(text: string): Schedule | undefined {
     const fields = ((text.startsWith('@') && MACROS[text]) || text).split(' ');
     const values = FIELDS.map((field, i) => valuesOf(fields[i] ?? '', field));
     if (fields.length !== FIELDS.length || values.some((each) => each.size === 0)) return undefined;
-    const gap = longestGap(values, /^[*?]/.test(fields[2] ?? '') || /^[*?]/.test(fields[4] ?? ''));
-    return gap === undefined ? undefined : new Schedule(gap);
+    const gaps = gapsOf(values, /^[*?]/.test(fields[2] ?? '') || /^[*?]/.test(fields[4] ?? ''));
+    return gaps && new Schedule(gaps.longest, gaps.mean);
   }
 
   private constructor(
     /** The longest time between two runs, in seconds. */
     readonly longestGap: number,
+    /** The mean time between two runs, in seconds. */
+    readonly meanGap: number,
   ) {}
 
   /**
@@ -75,10 +74,10 @@ function valuesOf(text: string, { from, to, names = [] }: Field): Set<number> {
 }
 
 /**
- * Returns the longest gap between two runs, in seconds, or undefined if no date matches.
+ * Returns the longest and the mean gap between two runs, in seconds, or undefined if no date matches.
  * @param both if true, a date must match the day-of-month field and the weekday field. Otherwise, one is enough.
  */
-function longestGap(values: readonly ReadonlySet<number>[], both: boolean): number | undefined {
+function gapsOf(values: readonly ReadonlySet<number>[], both: boolean): { longest: number; mean: number } | undefined {
   const [minutes, hours, days, months, weekdays] = values as [
     Set<number>,
     Set<number>,
@@ -92,13 +91,15 @@ function longestGap(values: readonly ReadonlySet<number>[], both: boolean): numb
   const [first = 0, last = 0] = [times[0], times.at(-1)];
   let longest = Math.max(0, ...times.map((time, i) => time - (times[i - 1] ?? time)));
   let before: number | undefined;
+  let runs = 0;
   const start = Date.UTC(2024, 0, 1) / 1000;
-  for (let day = start; day < start + YEARS * 366 * DAY_SECONDS; day += DAY_SECONDS) {
+  for (let day = start; day < start + CALENDAR_CYCLE_DAYS * DAY_SECONDS; day += DAY_SECONDS) {
     const date = new Date(day * 1000);
     const fits = [days.has(date.getUTCDate()), weekdays.has(date.getUTCDay())];
     if (!months.has(date.getUTCMonth() + 1) || !(both ? fits.every(Boolean) : fits.some(Boolean))) continue;
     if (before !== undefined) longest = Math.max(longest, day + first - before);
     before = day + last;
+    runs += times.length;
   }
-  return before === undefined ? undefined : longest;
+  return runs === 0 ? undefined : { longest, mean: (CALENDAR_CYCLE_DAYS * DAY_SECONDS) / runs };
 }

@@ -8,8 +8,10 @@ const ASYNC = 'profile: async\n';
 const backup = (more = '', schedule = '0 3 * * *') => `backup: { schedule: "${schedule}", to: s3:a, ${more} }`;
 const user = (more: string) => `auth: { generated: {}, users: [{ name: a, ${more} }] }`;
 const from = (cidr: string) => `network: { from: [{ ipBlock: { cidr: ${cidr} } }] }\n`;
-const balancer = (ranges: string) =>
-  `tls: { secret: {} }\nnetwork: open\naccess: { master: { type: LoadBalancer, loadBalancerSourceRanges: [${ranges}] } }`;
+const peer = (selectors: string) => `network: { from: [{ ${selectors} }] }`;
+const egress = (port: string) => `network: { egress: [{ ports: [{ ${port} }] }] }`;
+const balancer = (ranges: string, network = 'open') =>
+  `tls: { secret: {} }\nnetwork: ${network}\naccess: { master: { type: LoadBalancer, loadBalancerSourceRanges: [${ranges}] } }`;
 
 const weakenings = (before: string, after: string) =>
   changed(before, after)
@@ -30,6 +32,26 @@ test.each([
   ['auth: { generated: {}, users: [{ name: a }] }', '', 'the default user can log in'],
   [user('keys: ["a:*"]'), user(''), 'the user a can read all keys'],
   [user(''), user('commands: ["+@all"]'), 'the user a gets administrative commands'],
+  [user('keys: ["%R~*"]'), user('keys: ["*"]'), 'the user a can change all keys'],
+  [user('keys: ["a:*"]'), user('keys: ["a:*"], commands: ["+get", "+flushall"]'), 'the user a can change all keys'],
+  [user('keys: ["a:*"]'), user('keys: ["a:*"], channels: ["*"]'), 'the user a can use all channels'],
+  [user('commands: ["+get"]'), user('commands: ["+get", "+acl"]'), 'administrative commands'],
+  [user(''), user('commands: ["+@all", "-@admin", "+config|set"]'), 'administrative commands'],
+  [backup('', '0 9-17 * * *'), backup('', '0 9,17 * * *'), 'less often'],
+  [backup('keep: 14', '0 9,17 * * *'), backup('keep: 14', '0 9-17 * * *'), 'deleted sooner'],
+  [`${ASYNC}servers: 5`, `${ASYNC}servers: 5\nwriteSafety: { minReplicasToWrite: 1 }`, 'needs fewer replicas'],
+  [ASYNC, `${ASYNC}redisConfig: { no-appendfsync-on-rewrite: true }`, 'during a rewrite'],
+  [
+    peer('podSelector: { matchLabels: { a: b, c: d } }'),
+    peer('podSelector: { matchLabels: { a: b } }'),
+    'more traffic',
+  ],
+  [peer('podSelector: { matchLabels: { a: b } }'), peer('podSelector: {}'), 'more traffic'],
+  ['network: { clients: { namespaces: [a] } }', peer('namespaceSelector: {}'), 'more traffic'],
+  [from('10.0.0.0/8, except: [10.1.0.0/16, 10.2.0.0/16]'), from('10.0.0.0/8, except: [10.1.0.0/16]'), 'more traffic'],
+  [from('10.2.0.0/16'), from('10.0.0.0/8, except: [10.1.0.0/16]'), 'more traffic'],
+  [egress('port: 150'), egress('port: 100, endPort: 200'), 'more traffic'],
+  [balancer('10.1.0.0/16', 'none'), balancer('10.0.0.0/8', 'none'), 'the Service cache-master'],
   ['', ASYNC, 'can lose acknowledged writes'],
   [ASYNC, `${ASYNC}persistence: none`, 'no volumes'],
   [ASYNC, `${ASYNC}persistence: { snapshots: {} }`, 'no append-only file'],
@@ -43,8 +65,19 @@ test.each([
 ])('%j to %j is a danger, and the way back is none', (stronger, weaker, loss) => {
   expect(weakenings(stronger, weaker)).toContain(loss);
   expect(changed(stronger, weaker).verdict?.forecast).not.toContain('No write is lost');
-  // Another schedule, or snapshots instead of an append-only file, is stronger in one respect.
-  if (!/0 \* \*|\* 0"|snapshots/.test(weaker)) expect(weakenings(weaker, stronger)).toBe('');
+  // Another schedule is stronger in one respect.
+  if (!/0 \* \*|\* 0"|0 9/.test(weaker)) expect(weakenings(weaker, stronger)).toBe('');
+});
+
+test.each([
+  [backup('keep: 14'), backup('keep: 7, keepDaily: 30')],
+  [backup(), backup('', '0 * * * *')],
+  [backup('', '0 9,17 * * *'), backup('', '0 9-17 * * *')],
+  [`${ASYNC}servers: 5`, ASYNC],
+  [ASYNC, `${ASYNC}servers: 5\nwriteSafety: { minReplicasToWrite: 1 }`],
+  [user(''), user('commands: ["+@all", "-@admin", "+acl|whoami"]')],
+])('%j to %j weakens nothing', (before, after) => {
+  expect(weakenings(before, after)).toBe('');
 });
 
 /** The keys whose example in every-key.ts weakens a protection. */
@@ -61,7 +94,7 @@ const WEAKER_IF_SET = [
 ];
 /** The keys whose example adds a protection. */
 const WEAKER_IF_REMOVED = [
-  'auth.users.keys',
+  ...['auth.users.channels', 'auth.users.keys'],
   ...[
     'access.external.loadBalancerSourceRanges',
     'access.master.loadBalancerSourceRanges',
