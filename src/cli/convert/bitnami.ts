@@ -261,6 +261,17 @@ const NO_MASTER_SERVICE =
 function prepare(draft: TopologyDraft): void {
   const hasSentinel = draft.get('$sentinel') === true || draft.get('masterName') !== undefined;
   const replicas = draft.get<number>('$replicas');
+  // The chart runs a master, replicas or both. With Sentinel, all its servers count as replicas.
+  const [master, replica] = [/^(master|primary)\./, /^(replica|slave)\./];
+  const roles = draft.get('$standalone')
+    ? [master]
+    : hasSentinel
+      ? [replica]
+      : replicas === 0
+        ? [master]
+        : [master, replica];
+  if (!roles.every((role) => draft.keysOf('$noVolume').some((key) => role.test(key))))
+    draft.drop('$noVolume', 'other servers had volumes, so all servers get one; to have none, set `persistence: none`');
   if (draft.get('$standalone')) draft.move('$standalone', 'servers', 1);
   else if (!hasSentinel && replicas === 3)
     draft.drop(

@@ -10,11 +10,13 @@ const DEFAULTS = [
     off: '$noPassword',
     key: 'auth',
     what: 'password',
-    pattern: /auth(?!Clients)|passw|requirepass|acl|(existing|redis)Secret/i,
+    pattern: /auth(?!Clients)|passw|acl|(existing|redis)Secret/i,
   },
   { off: '$noVolume', key: 'persistence', what: 'volume', pattern: /persist|storage|volumeClaim/i },
 ] as const;
 
+/** Matches the directives, flags and variables that set a password past a chart's own keys. */
+const PASSWORD_SETTING = /\b(requirepass|aclfile|(REDIS|VALKEY)_PASSWORD)(?!": *(""|null))/;
 /** Matches the keys that turn a password or the volumes on or off. */
 const SWITCH = /^(auth|\w+\.enabled)$/;
 /** Matches the keys of other components than the servers. */
@@ -32,7 +34,14 @@ export function formatOf({ format, isPartial }: SourceFile): SourceFormat {
  * Keeps the password, the volumes and TLS if a key that was not understood may turn them on.
  * @throws Error if only the default of a guessed format would turn one off
  */
-export function keepProtections(draft: TopologyDraft, { format, isGuess, isPartial }: SourceFile): void {
+export function keepProtections(draft: TopologyDraft, { format, values, isGuess, isPartial }: SourceFile): void {
+  const [setting] = PASSWORD_SETTING.exec(JSON.stringify(values)) ?? [];
+  if (setting && (draft.get('$auth') === 'none' || draft.get('$noPassword'))) {
+    for (const off of ['$auth', '$noPassword']) draft.drop(off, `${setting} may set a password anyway`);
+    draft.notes.push(
+      `the topology has a password, because ${setting} may set one; if there was none, set \`auth: none\``,
+    );
+  }
   const unclear = [...draft.notTaken].flatMap(([key, reason]) =>
     NO_EFFECT.test(reason) || OTHER_COMPONENT.test(key) ? [] : key,
   );

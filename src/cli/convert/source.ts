@@ -153,7 +153,9 @@ function fromRelease(
     release: releaseName,
     isPartial:
       source.isPartial ||
-      /"(valuesFrom|valuesFiles|valueFiles|parameters)":\[[^\]]/.test(JSON.stringify({ ...spec, values: undefined })),
+      /"(valuesFrom|valuesFiles|valueFiles|parameters|fileParameters)":\[[^\]]/.test(
+        JSON.stringify({ ...spec, values: undefined }),
+      ),
     namespace: release.kind === 'HelmRelease' ? namespace : undefined,
     others,
   };
@@ -182,14 +184,16 @@ function isFromBitnami({ chart, source }: Values): boolean {
 function valuesIn(spec: Values, warnings: string[]): Values | undefined {
   if (isMapping(spec.values)) return spec.values;
   const sources = [spec.source, ...(Array.isArray(spec.sources) ? spec.sources : [])].filter(isMapping);
-  for (const { helm } of sources) {
-    if (!isMapping(helm)) continue;
-    if (isMapping(helm.valuesObject)) return helm.valuesObject;
-    const parsed =
-      typeof helm.values === 'string' ? parseDocuments(helm.values, warnings, 'text in helm.values')[0] : undefined;
-    if (isMapping(parsed)) return parsed;
-  }
-  return undefined;
+  const found = sources
+    .map(({ helm }) => {
+      if (!isMapping(helm)) return undefined;
+      if (isMapping(helm.valuesObject)) return helm.valuesObject;
+      return typeof helm.values === 'string' && parseDocuments(helm.values, warnings, 'text in helm.values')[0];
+    })
+    .filter(isMapping);
+  if (found.length > 1)
+    throw new Error("The Application has values for several charts. Pass only the Redis chart's values.");
+  return found[0];
 }
 
 type Section = Pick<SourceFile, 'values' | 'below'>;

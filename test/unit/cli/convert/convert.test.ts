@@ -202,6 +202,37 @@ describe('a guess never drops a password or a volume', () => {
     expect(convert(text, 'cache').topology.auth).toMatchObject({ secret: {} });
   });
 
+  test.each([
+    'master: { count: 1 }\nauth: { enabled: false }\ncommonConfiguration: requirepass x',
+    'master: { extraFlags: [--requirepass x] }\nauth: { enabled: false }',
+    'replica: { enabled: true }\nextraFlags: [--aclfile, /etc/users.acl]',
+    'kind: RedisReplication\napiVersion: redis.redis.opstreelabs.in/v1beta2\nspec: { env: [{ name: REDIS_PASSWORD }] }',
+    'kind: Application\nspec: { source: { helm: { valuesObject: { hardAntiAffinity: true }, fileParameters: [{ name: auth }] } } }',
+  ])("if %j sets one past the chart's own keys", (text) => {
+    expect(convert(text, 'cache').topology.auth).toMatchObject({ secret: {} });
+  });
+
+  test('if an Application has values for several charts, convert asks', () => {
+    const sources = [{ hardAntiAffinity: true }, { master: {} }].map((valuesObject) => ({ helm: { valuesObject } }));
+    expect(() => convert(JSON.stringify({ kind: 'Application', spec: { sources } }), 'cache')).toThrow(
+      'several charts',
+    );
+  });
+
+  test.each([
+    ['replica', 'architecture: replication', true],
+    ['master', 'architecture: replication', true],
+    ['master', 'sentinel: { enabled: true }', true],
+    ['replica', 'architecture: standalone', true],
+    ['master replica', 'architecture: replication', false],
+    ['replica', 'sentinel: { enabled: true }', false],
+    ['master', 'architecture: standalone', false],
+  ])("if Bitnami's %s has no volume with %j, but other servers have", (roles, layout, hasVolumes) => {
+    const sections = roles.split(' ').map((role) => `${role}: { persistence: { enabled: false } }`);
+    const { persistence } = convert([layout, ...sections].join('\n'), 'cache', 'bitnami-redis').topology;
+    expect(persistence).toBe(hasVolumes ? undefined : 'none');
+  });
+
   test.each(['dataStorage: { enabled: "{{ .Values.disks }}" }', 'valkeyLogLevel: debug\nstorage: { size: 9Gi }'])(
     'if %j may set a volume',
     (text) => expect(convert(text, 'cache').topology.persistence).not.toBe('none'),
