@@ -9,14 +9,17 @@ import session from './session.sh';
 
 type CliOptions = OptionsOf<typeof cliCommand>;
 
-/** The options and commands of redis-cli that take a password. */
+/** The options of redis-cli and valkey-cli that take a value. */
+const WITH_VALUE =
+  /^(-[adDhinprstuX]|--(cacert|cacertdir|cert|cursor|eval|key|name|pass|sni|top|user|show-pushes|lru-test|intrinsic-latency|tls-.*|vset-.*|(.*-)?(count|pattern|percentiles|rdb|samples|timeout)))$/;
+const PASSWORD_OPTIONS = ['-a', '--pass', '-u'];
+/** The commands that take a password. */
 const WITH_PASSWORD = [
-  /^(-\S+ (\S+ )?)*(-a|--pass|-u) /,
-  /^(-\S+ (\S+ )?)*(AUTH|(HELLO|MIGRATE)( .*)? AUTH2?|ACL SETUSER .* [<>]\S+)( |$)/i,
+  /^(AUTH|(HELLO|MIGRATE)( .*)? AUTH2?|ACL SETUSER .* [<>]\S+)( |$)/i,
   /(^| )(CONFIG SET|SENTINEL SET) (.* )?(requirepass|masterauth|primaryauth|auth-pass|sentinel-pass) /i,
 ];
 /** The commands that replace the master without waiting for the agents or the replicas. */
-const CHANGES_MASTER = /^(-\S+ (\S+ )?)*(SENTINEL FAILOVER|FAILOVER|REPLICAOF|SLAVEOF)( |$)/i;
+const CHANGES_MASTER = /^(SENTINEL FAILOVER|FAILOVER|REPLICAOF|SLAVEOF)( |$)/i;
 /** The options that make redis-cli read standard input even if a command is given as arguments. */
 const READS_INPUT = ['-x', '-X', '--pipe'];
 
@@ -24,12 +27,13 @@ const READS_INPUT = ['-x', '-X', '--pipe'];
 export async function run(operand: string, args: readonly string[], options: CliOptions): Promise<number> {
   const target = targetOf(operand, options);
   const { json, user, sentinel, timeout } = options;
-  if (WITH_PASSWORD.some((pattern) => pattern.test(args.join(' ')))) {
+  const { flags, words } = parseCliArguments(args);
+  if (flags.some((flag) => PASSWORD_OPTIONS.includes(flag)) || WITH_PASSWORD.some((pattern) => pattern.test(words))) {
     throw new UsageError(
       "The command contains a password, which would appear in the API server's audit log. Log in with --user, or send the command through standard input.",
     );
   }
-  if (CHANGES_MASTER.test(args.join(' '))) {
+  if (CHANGES_MASTER.test(words)) {
     throw new UsageError(
       asInvoked(
         `This command can lose acknowledged writes. To change the master without loss, run cdk8s-redis-sentinel switchover ${operand}`,
@@ -48,6 +52,14 @@ export async function run(operand: string, args: readonly string[], options: Cli
   // With `images.shell`, the shell is on the PATH but not in /bin.
   const command = ['sh', '-c', session, 'session.sh', login.passwordFile, ...cliArgs];
   return kubectl.attach(['exec', ...streams, pod, '-c', container, '--', ...command]);
+}
+
+/** Splits the arguments of redis-cli into the names of its options, and the command that follows them. */
+function parseCliArguments(args: readonly string[]): { flags: string[]; words: string } {
+  const rest = [...args];
+  const flags: string[] = [];
+  while (rest[0]?.startsWith('-')) flags.push(rest.splice(0, WITH_VALUE.test(rest[0]) ? 2 : 1)[0] ?? '');
+  return { flags, words: rest.join(' ') };
 }
 
 function choosePod(pods: readonly ObservedPod[], { pod, sentinel }: CliOptions): ObservedPod {
