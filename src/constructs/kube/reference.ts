@@ -12,9 +12,11 @@ export function nameOf(reference: NameOrResource | undefined): string | undefine
 export function nameOf(reference: NameOrResource | undefined): string | undefined {
   const name = typeof reference === 'string' ? reference : reference?.name;
   if (!reference || typeof name === 'string') return name;
-  throw new Error(
-    'A reference to a Secret or PVC must be a name, or an object with a name. Pass a string instead of a Lazy value, because the name becomes part of other strings.',
-  );
+  const fix =
+    Object.getPrototypeOf(reference) === Object.prototype && name === undefined
+      ? `, got keys (${Object.keys(reference).join(', ')}). Pass options separately, after the name or after undefined`
+      : '. Pass a string instead of a Lazy value, because the name becomes part of other strings';
+  throw new Error(`A reference to a Secret or PVC must be a name, or an object with a name${fix}.`);
 }
 
 /** A key in a Secret. */

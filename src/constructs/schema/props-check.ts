@@ -28,7 +28,7 @@ function assertValid(callee: string, violations: readonly Violation[]): void {
   if (lines.length > 0) throw new Error(`The arguments of ${callee} are invalid:${lines.join('')}`);
 }
 
-function check(kind: ValueKind<unknown>, value: unknown, at: ReadContext): void {
+function check(kind: ValueKind<unknown>, value: unknown, at: ReadContext, beside?: unknown): void {
   const { propClass, item } = kind;
   if (value === undefined) {
     if (kind.required) at.error(`is required. Set it to a value such as ${kind.propClass?.example ?? kind.example}`);
@@ -40,7 +40,7 @@ function check(kind: ValueKind<unknown>, value: unknown, at: ReadContext): void 
   } else if (!item && 'entries' in kind && isMapping(value)) {
     checkEntries(entriesOf(kind), value, at);
   } else {
-    kind.read(isMapping(value) && kind.fromObject ? kind.fromObject(value, at) : value, at);
+    kind.read(isMapping(value) && kind.fromObject ? kind.fromObject(value, at, beside) : value, at);
   }
 }
 
@@ -49,7 +49,7 @@ function describeProp(value: unknown, { isSensitive }: PropClass): string {
 }
 
 function checkEntries(entries: AnyEntries, value: Readonly<Record<string, unknown>>, at: ReadContext): void {
-  for (const [key, entry] of Object.entries(entries)) check(entry, value[key], at.at(key));
+  for (const [key, entry] of Object.entries(entries)) check(entry, value[key], at.at(key), value);
   // A construct, such as a cdk8s-plus Secret, has fields of its own.
   if (Construct.isConstruct(value)) return;
   const unknown = Object.keys(value).filter((key) => !Object.hasOwn(entries, key) && value[key] !== undefined);
@@ -60,10 +60,12 @@ function checkEntries(entries: AnyEntries, value: Readonly<Record<string, unknow
 export function reference(example: string): ValueKind<string> {
   return {
     ...text(example),
-    fromObject(value, at) {
-      // Options that are written beside the name would be ignored. The default key changes nothing.
+    fromObject(value, at, beside) {
+      // Options that are written beside the name would be ignored. A key that is read anyway changes nothing.
+      const { key: chosen, keys } = Object(beside);
+      const isKeyRead = ['password', 'ca.crt', chosen, keys?.ca].includes(value.key);
       const isLiteral = Object.getPrototypeOf(value) === Object.prototype;
-      const others = Object.keys(value).filter((key) => key !== 'name' && !(key === 'key' && value.key === 'password'));
+      const others = Object.keys(value).filter((key) => key !== 'name' && !(key === 'key' && isKeyRead));
       if (isLiteral && others.length > 0) {
         at.error(
           `must be a name, or an object with only a name, got ${describeValue(value)}. Pass options separately.`,
@@ -93,7 +95,7 @@ function checkCall(instance: object, at: ReadContext): void {
 function checkArguments({ name, parameters, values }: FactoryCall, at: ReadContext): void {
   const expected = Object.entries(parameters);
   for (const [index, [key, kind]] of expected.entries())
-    check(kind, values[index], key === 'options' ? at : at.at(key));
+    check(kind, values[index], key === 'options' ? at : at.at(key), values[index + 1]);
   if (values.slice(expected.length).some((value) => value !== undefined)) {
     at.error(`has too many arguments. Call ${name}(${Object.keys(parameters).join(', ')})`);
   }

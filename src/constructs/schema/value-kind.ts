@@ -16,8 +16,8 @@ export interface ValueKind<T> {
   readonly propClass?: PropClass;
   /** The schema of the items, if the value is a list. */
   readonly item?: ValueKind<unknown>;
-  /** Converts an object that a prop accepts instead of a string, such as a cdk8s `Cron`. */
-  fromObject?(value: Readonly<Record<string, unknown>>, at: ReadContext): unknown;
+  /** Converts an object that a prop accepts instead of a string, such as a cdk8s `Cron`. `beside` has the other options. */
+  fromObject?(value: Readonly<Record<string, unknown>>, at: ReadContext, beside?: unknown): unknown;
   schema(): JsonSchema;
   /** Parses the input. If the input is invalid, records the errors in `at`. */
   read(input: unknown, at: ReadContext): T | undefined;
@@ -56,6 +56,7 @@ export function mapped<W extends ValueKind<unknown>, U>(
 export function describeValue(input: unknown): string {
   if (input === null || input === undefined) return 'nothing';
   if (Array.isArray(input)) return 'a list';
+  if (isOpaque(input)) return `a ${input.constructor.name}`;
   if (typeof input === 'object')
     return Object.keys(input).length > 0 ? `keys (${Object.keys(input).join(', ')})` : '{}';
   const text = String(input);
@@ -68,7 +69,12 @@ export function anyOf(allowed: readonly string[]): string {
 }
 
 export function isMapping(input: unknown): input is Readonly<Record<string, unknown>> {
-  return typeof input === 'object' && input !== null && !Array.isArray(input);
+  return typeof input === 'object' && input !== null && !Array.isArray(input) && !isOpaque(input);
+}
+
+/** Whether an object has content, but no keys. It would otherwise pass for empty options, as after a forgotten `await`. */
+function isOpaque(input: unknown): input is object {
+  return input instanceof Promise || input instanceof Map || input instanceof Set;
 }
 
 /** Returns the word that the input stands for. A file may also spell it as in TypeScript, such as `Spread.PREFERRED`. */

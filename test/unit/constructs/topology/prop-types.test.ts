@@ -5,6 +5,7 @@ import { topologyKeys } from '../../../../src/constructs/topology/props.js';
 import {
   Auth,
   Engine,
+  ExternalRedis,
   Maxmemory,
   Network,
   Persistence,
@@ -94,4 +95,31 @@ test('a subclass can pass on props of its own, but no misspelled ones', () => {
   const create = (props: object) => () => new Subclass(new Chart(new App(), 'chart'), 'cache', { name: 'a', ...props });
   expect(create({ owner: 'shop', servers: undefined })).not.toThrow();
   expect(create({ backups: {} })).toThrow("did you mean 'backup'?");
+});
+
+test.each([
+  [{ tls: Tls.fromSecret('a', Promise.resolve({ clients: 'required' }) as never) }, 'got a Promise'],
+  [{ pod: Promise.resolve({ nodeSelector: { pool: 'a' } }) }, 'got a Promise'],
+  [{ pod: { nodeSelector: new Map([['pool', 'a']]) } }, 'got a Map'],
+])('options in a Promise or a Map are refused instead of being read as empty', (props, error) => {
+  expect(() => synthesize(props)).toThrow(error);
+});
+
+test('options in the place of a Secret are refused with their names', () => {
+  expect(() => Tls.fromSecret({ clients: 'required' } as never)).toThrow(
+    /got keys \(clients\). Pass options separately/,
+  );
+});
+
+test("another topology's password and CA are accepted as Secrets, unless their key would be dropped", () => {
+  const { password = { name: '', key: '' }, caCertificate = '' } = new RedisSentinel(new Chart(new App(), 'a'), 'old', {
+    name: 'old',
+    auth: Auth.fromSecret('old-auth', { key: 'redis' }),
+    tls: Tls.fromSecret(),
+  });
+  const { key } = password;
+  const options = { password: { secret: password, key }, tls: { secret: caCertificate } };
+  const props = { auth: Auth.fromSecret(password, { key }), migrateFrom: ExternalRedis.server('old-master', options) };
+  expect(JSON.stringify(synthesize(props))).toContain('"key":"redis"');
+  expect(() => synthesize({ auth: Auth.fromSecret(password) })).toThrow('Pass options separately');
 });
