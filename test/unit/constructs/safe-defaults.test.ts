@@ -36,6 +36,8 @@ describe('unencrypted connections from outside the cluster', () => {
     const OUTSIDE = [
       'a.cache.example.com:6379',
       'redis.internal',
+      'redis.consul',
+      'firma.de:6379',
       '192.0.2.7',
       '[2001:db8::1]:6379',
       'a.b.svc.clusterset.local',
@@ -53,6 +55,13 @@ describe('unencrypted connections from outside the cluster', () => {
       'are accepted for %s',
       (address) => {
         expect(() => synth({ [prop]: ExternalRedis.server(address) })).not.toThrow();
+      },
+    );
+
+    test.each(['old.internal', 'old-0.old.internal:6379'])(
+      "are accepted for %s in the topology's namespace",
+      (address) => {
+        expect(() => synth({ namespace: 'internal', [prop]: ExternalRedis.server(address) })).not.toThrow();
       },
     );
   });

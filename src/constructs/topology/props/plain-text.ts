@@ -40,7 +40,7 @@ export function* plainTextRules(
     const other = settings[prop];
     if (!other || other.tls || allowPlainText) continue;
     const addresses = other.server === undefined ? other.sentinels : [other.server];
-    const outside = addresses.find((address) => !isInCluster(address, settings.clusterDomain));
+    const outside = addresses.find((address) => !isInCluster(address, settings));
     if (outside === undefined) continue;
     yield refusal(
       [prop],
@@ -50,12 +50,14 @@ export function* plainTextRules(
 }
 
 /** Matches the usual top-level domains, which tell a host such as `redis.internal` from `SERVICE.NAMESPACE`. */
-const TOP_LEVEL_DOMAIN = /\.(com|net|org|io|cloud|internal|intranet|corp|home|lan|local|localdomain|example)$/;
+const TOP_LEVEL_DOMAIN =
+  /\.(com|net|org|io|biz|edu|gov|cloud|consul|internal|intra|intranet|corp|home|lan|local|localdomain|example|at|au|br|ch|cn|co|de|es|fr|in|jp|nl|pl|ru|se|uk)$/;
 
 /** Whether an address, with an optional port, is certain to stay in the cluster. A token or an IP address may lead anywhere. */
-function isInCluster(address: string, clusterDomain: string): boolean {
+function isInCluster(address: string, { clusterDomain, namespace }: NamingSettings): boolean {
   const host = address.toLowerCase().replace(/:[^:\]]*$/, '');
   if (host.endsWith('.svc') || host.endsWith(`.svc.${clusterDomain.toLowerCase()}`)) return true;
   if (isIP(host) !== 0) return host.startsWith('127.');
+  if (namespace !== undefined && /^[^.]+(\.[^.]+)?\.([^.]+)$/.exec(host)?.[2] === namespace) return true;
   return /^[-a-z0-9]+(\.[-a-z0-9]+)?$/.test(host) && !TOP_LEVEL_DOMAIN.test(host);
 }
