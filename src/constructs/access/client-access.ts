@@ -166,10 +166,12 @@ export class ClientAccess {
   }
 
   /**
-   * Throws if the container is already bound with this prefix. cdk8s-plus would silently overwrite the variables, so
-   * the application would connect to the topology that was bound last.
+   * Throws if the prefix is invalid, or already in use in the container. cdk8s-plus would silently overwrite the
+   * variables, so the application would connect to the topology that was bound last.
    */
   private checkPrefix(container: BindableContainer, { prefix = 'REDIS' }: BindOptions): void {
+    if (!/^[A-Za-z_][-\w.]*$/.test(prefix))
+      throw new Error(`'prefix' must be the start of a variable's name, such as 'CACHE', got '${prefix}'.`);
     const bound = boundPrefixes.get(container)?.get(prefix);
     if (bound === undefined) return;
     const fix =

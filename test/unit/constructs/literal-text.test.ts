@@ -96,3 +96,16 @@ test("a label called constructor gets the library's error, and a topology or a u
     );
   }
 });
+
+test.each([
+  'migrateFrom: { server: old, tls: { name: "a b" } }',
+  'migrateTo: { server: old, tls: { name: a, keys: { ca: "ca.crt\\n" } } }',
+  'allowPlainText: true\nstandbyOf: { server: west, tls: { name: a, keys: { certificate: a/b } } }',
+])('the TLS Secret of another installation is refused if Kubernetes would refuse it: %j', (text) => {
+  expect(() => parseTopology('cache.yaml', text)).toThrow(/must be (the name of a Secret|a Secret key)/);
+});
+
+test.each(['$(HOME)', 'A B', 'A=B', ''])('bind() refuses the prefix %j', (prefix) => {
+  const container = { name: 'app', env: { addVariable() {} }, mount() {} };
+  expect(() => synth({}, (cache) => cache.bind(container, { prefix }))).toThrow("'prefix' must");
+});

@@ -9,7 +9,7 @@ import {
 import { alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { hasFormat } from '../../schema/tokens.js';
 import { listOf, required, text } from '../../schema/value-kind.js';
-import { secretRules, type Violation, violation } from '../../schema/violation.js';
+import { secretKeyRules, secretNameRules, secretRules, type Violation, violation } from '../../schema/violation.js';
 
 /** The props that migrate data into or out of a topology. */
 export interface ExternalProps {
@@ -154,7 +154,15 @@ function* locationRules(external: ExternalRedis, prop: string): Generator<Violat
     );
   }
   if (external.password) yield* secretRules(external.password, [prop, 'password']);
+  if (external.tls) yield* certificateRules(external.tls, prop);
   yield* sentinelLoginRules(external, prop);
+}
+
+export function* certificateRules({ name, keys = {} }: CertificateReference, prop: string): Generator<Violation> {
+  yield* secretNameRules([prop, 'tls', 'name'], name);
+  for (const [field, key] of Object.entries(keys)) {
+    if (key !== undefined) yield* secretKeyRules([prop, 'tls', 'keys', field], key, 'the default');
+  }
 }
 
 function* sentinelLoginRules(

@@ -3,10 +3,10 @@ import type { OtherSite, OtherSiteTls } from '../../mover/feeder-deployment.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { hasFormat } from '../../schema/tokens.js';
 import { required, text } from '../../schema/value-kind.js';
-import { secretNameRules, secretRules, type Violation, violation } from '../../schema/violation.js';
+import { secretRules, type Violation, violation } from '../../schema/violation.js';
 import { serviceKeys, serviceRules } from './access.js';
 import type { BackupSettings } from './backup.js';
-import { ADDRESS, type ExternalSettings, passwordKey, tlsEntries } from './external.js';
+import { ADDRESS, certificateRules, type ExternalSettings, passwordKey, tlsEntries } from './external.js';
 import { peers } from './network.js';
 import type { PersistenceSettings } from './persistence.js';
 
@@ -58,7 +58,7 @@ export function* standbyRules(settings: CheckedSettings): Generator<Violation> {
     yield violation(['standbyOf', 'server'], rule, server, 'Write it as cache.west.example.com:8390.');
   }
   if (password) yield* secretRules({ key: 'password', ...password }, ['standbyOf', 'password']);
-  if (tls) yield* secretNameRules(['standbyOf', 'tls', 'name'], tls.name);
+  if (tls) yield* certificateRules(tls, 'standbyOf');
   if (service) yield* serviceRules(['standbyOf', 'service'], service);
   for (const message of conflicts(settings)) yield { path: ['standbyOf'], message };
 }
