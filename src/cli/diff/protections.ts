@@ -6,6 +6,7 @@ import { matches } from '../../constructs/auth/control-names.js';
 import { Schedule } from '../../constructs/kube/schedule.js';
 import { TLS_CLIENTS } from '../../constructs/tls/tls.js';
 import { isExposed } from '../../constructs/topology/props/plain-text.js';
+import { UNSAFE_COMMANDS } from '../../contract/engine/unsafe-commands.js';
 import { topologyOf } from '../../contract/names.js';
 import type { UserEntry } from '../../contract/users.js';
 import { containersOf, podSpecsIn, variableOf } from '../shared/kubernetes.js';
@@ -15,6 +16,7 @@ import { isDefaultDisabled, userListOf } from './clients.js';
 import type { DiffSides, Fact } from './finding.js';
 import { newOpenings } from './network-openings.js';
 import { inventoryOf } from './objects.js';
+import { engineOf } from './topology.js';
 import { claimsOf, type TopologyManifest } from './topology-manifest.js';
 
 /**
@@ -145,6 +147,11 @@ function persistence(topology: TopologyManifest): Strengths {
   const servers = topology.workload('server');
   const hasLog = topology.directive('appendonly') === 'yes';
   const replicas = Number(topology.setting('MIN_REPLICAS'));
+  const rules = topology.configuration('users.acl').join(' ').split(' ');
+  const denials = [...UNSAFE_COMMANDS, 'hexpire'].map((command) => [
+    `applications may send ${command.toUpperCase()}, which can lose data on ${engineOf(topology) ?? 'this engine'}`,
+    rules.includes(`-${command}`),
+  ]);
   return {
     'the servers have no volumes': claimsOf(servers).size > 0,
     'scaling down deletes volumes': servers?.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete',
@@ -161,6 +168,7 @@ function persistence(topology: TopologyManifest): Strengths {
     'an isolated master accepts writes for longer':
       topology.isDurable || !(replicas > 0) ? undefined : -Number(topology.setting('MAX_LAG')),
     'a full server evicts keys': topology.directive('maxmemory-policy') === 'noeviction',
+    ...Object.fromEntries(denials),
   };
 }
 

@@ -143,7 +143,7 @@ function stageRule(feature: StagedFeature): DiffRule {
 }
 
 /** The engine and its version, such as `redis 8.2.1`. */
-function engineOf(topology: TopologyManifest): string | undefined {
+export function engineOf(topology: TopologyManifest): string | undefined {
   const version = tagOf(topology.container('redis')?.image ?? '');
   const kind = topology.setting('ENGINE');
   return kind && /^\d/.test(version) ? `${kind} ${version}` : undefined;

@@ -52,6 +52,8 @@ test.each([
   [from('10.2.0.0/16'), from('10.0.0.0/8, except: [10.1.0.0/16]'), 'more traffic'],
   [egress('port: 150'), egress('port: 100, endPort: 200'), 'more traffic'],
   [balancer('10.1.0.0/16', 'none'), balancer('10.0.0.0/8', 'none'), 'the Service cache-master'],
+  ['', 'allowUnsafeCommands: [vadd]', 'may send VADD'],
+  ['', 'allowHashFieldTtls: true', 'may send HEXPIRE'],
   ['', ASYNC, 'can lose acknowledged writes'],
   [ASYNC, `${ASYNC}persistence: none`, 'no volumes'],
   [ASYNC, `${ASYNC}persistence: { snapshots: {} }`, 'no append-only file'],
@@ -72,6 +74,7 @@ test.each([
 test.each([
   [backup('keep: 14'), backup('keep: 7, keepDaily: 30')],
   [backup(), backup('', '0 * * * *')],
+  ['', 'engine: { valkey: "9.1.2" }'],
   [backup('', '0 9,17 * * *'), backup('', '0 9-17 * * *')],
   [`${ASYNC}servers: 5`, ASYNC],
   [ASYNC, `${ASYNC}servers: 5\nwriteSafety: { minReplicasToWrite: 1 }`],
@@ -83,6 +86,7 @@ test.each([
 /** The keys whose example in every-key.ts weakens a protection. */
 const WEAKER_IF_SET = [
   ...['access.master.type', 'access.read.type', 'allowInsecureAuth'],
+  ...['allowHashFieldTtls', 'allowUnsafeCommands'],
   ...['allowPlainText', 'auth.defaultUser', 'auth.sentinels: none'],
   ...['auth: none', 'backup.keep', 'backup.keepDaily'],
   ...['backup.restoreTest', 'maxmemoryPolicy', 'metrics.monitor: true'],
