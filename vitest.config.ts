@@ -43,6 +43,7 @@ const EXCLUSIVE =
  * The slowest test files. They start first, so that no worker is still busy with one after all others have finished.
  */
 const SLOWEST = [
+  'integration/engines/every-write',
   'integration/gateway/relay',
   'integration/topology/tls-transition',
   'integration/topology/state-alerts',

@@ -1,0 +1,101 @@
+import type { Divergence } from './exploration.js';
+
+export interface KnownBug {
+  /** The change that a copy lacks, for the table in docs/guarantees.md. */
+  readonly change: string;
+  readonly effect: string;
+  /** The commands that applications may not send on the affected versions, because data would be lost. */
+  readonly denied?: readonly string[];
+  matches(divergence: Divergence): boolean;
+}
+
+const lastCall = ({ calls }: Divergence) => calls.at(-1)?.join(' ') ?? '';
+/** Matches a replica that differs in this item just after this call. */
+const after =
+  (call: RegExp, item = /./) =>
+  (found: Divergence) =>
+    found.copy === 'replica' && call.test(lastCall(found)) && item.test(found.item);
+/** Matches files that differ in this item after a round with this call. */
+const inFiles = (call: RegExp, item: RegExp) => (found: Divergence) =>
+  found.copy === 'files' && item.test(found.item) && found.calls.some((words) => call.test(words.join(' ')));
+
+/** The changes that some versions do not replicate or reload. Any other difference fails the test. */
+export const KNOWN_BUGS = {
+  'vector-update': {
+    change: '`VADD` of an element that exists',
+    effect: 'The old vector and attributes return',
+    denied: ['vadd'],
+    matches: after(/^VADD /),
+  },
+  'vector-cas': {
+    change: '`VADD … CAS`',
+    effect: 'The server crashes when it loads its files',
+    denied: ['vadd'],
+    matches: inFiles(/^VADD .* CAS/, /^all data$/),
+  },
+  'field-ttl': {
+    change: 'A change to a hash field that has a TTL, if it is applied after that TTL',
+    effect: 'The field is lost, or has another value',
+    denied: ['hexpire', 'hpexpire', 'hsetex', 'hgetex'],
+    matches: inFiles(/^H(PEXPIRE|SETEX|GETEX) /, / field /),
+  },
+  'empty-node': {
+    change: 'A trim that leaves only deleted entries in a node of a stream',
+    effect: 'No server can load the next rewritten file or full sync',
+    denied: ['xdel', 'xdelex', 'xackdel'],
+    matches: inFiles(/^X(TRIM|ADD) .*(MINID|MAXLEN)/, /^all data$/),
+  },
+  'option-as-key': {
+    change: '`HSETEX` on a key that is named `nx`, `xx`, `fnx` or `fxx`',
+    effect: 'The replicas reject it, which is [reported and repaired](runbooks.md#redissentinelcommandrejected)',
+    matches: after(/^HSETEX f?[nx]x /),
+  },
+  'repeated-option': {
+    change: '`MSETEX` with a repeated `EX` or `PX`',
+    effect: 'The same',
+    matches: after(/^MSETEX .* ([EP]X) \S+ \1 /),
+  },
+  bitfield: {
+    change: '`BITFIELD … OVERFLOW FAIL`, if every operation fails',
+    effect:
+      'The zero bytes that it has added are missing. A `RENAME` of such a new key is [reported](runbooks.md#redissentinelcommandrejected)',
+    matches: after(/^BITFIELD .* FAIL /),
+  },
+  deliveries: {
+    change: '`XREADGROUP` of pending entries',
+    effect: 'Their delivery counts and idle times are those of the first delivery',
+    matches: after(/^XREADGROUP /, / deliveries$/),
+  },
+  consumers: {
+    change: 'A consumer that a read or claim creates without giving it an entry',
+    effect: 'The idle consumer is missing until its next command',
+    matches: after(/^X(READGROUP|CLAIM|AUTOCLAIM) /, / consumers$/),
+  },
+  references: {
+    change: '`XDELEX … DELREF` of an entry that is already deleted',
+    effect: 'Its ID is pending again',
+    matches: after(/^XDELEX .* DELREF /, / (pending entries|deliveries)$/),
+  },
+  trim: {
+    change: 'A trim with `MINID ~`, and `DELREF` or `ACKED`',
+    effect: 'Some trimmed entries return',
+    matches: after(/^X(TRIM|ADD) (?=.* ~ )(?=.* (DELREF|ACKED))/),
+  },
+  sort: {
+    change: '`SORT … BY … ALPHA STORE`, if weights are equal or missing',
+    effect: 'The stored list has another order, or other elements with `LIMIT`',
+    matches: after(/^SORT .* BY .* ALPHA .*STORE /),
+  },
+  'two-replies': {
+    change: '`SET … GET` with a malformed digest for `IFDEQ` or `IFDNE`',
+    effect: 'Nothing is lost, but the client gets two replies',
+    matches: (found) => found.copy === 'replies' && /^SET .* IFD(EQ|NE) /.test(lastCall(found)),
+  },
+} satisfies Record<string, KnownBug>;
+
+export type BugName = keyof typeof KNOWN_BUGS;
+
+/** Returns the bug that explains a divergence, or undefined if it is new. */
+export function bugOf(divergence: Divergence): BugName | undefined {
+  return (Object.keys(KNOWN_BUGS) as BugName[]).find((name) => KNOWN_BUGS[name].matches(divergence));
+}
