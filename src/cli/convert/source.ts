@@ -222,8 +222,7 @@ function fromValues(objects: readonly Values[], { from, section }: SourceOptions
   }
   const others = new Map<string, string>();
   if (best.below !== '') {
-    for (const key of keysOutside(top, best.below))
-      others.set(key, 'this key belongs to the parent chart, not to Redis');
+    for (const key of keysOutside(top, best.below)) others.set(key, 'outside the section that was converted');
   }
   return {
     ...best,

@@ -17,4 +17,4 @@ pod: { tolerations: [{ key: infra, operator: Exists }] }
 
 # Not converted:
 # - redis-ha.haproxy.tolerations: set this under 'pod', which also applies to the proxies
-# - configs, server: this key belongs to the parent chart, not to Redis
+# - configs, server: outside the section that was converted

@@ -14,4 +14,4 @@ auth: none
 access: { master: true }
 
 # Not converted:
-# - image, postgresql: this key belongs to the parent chart, not to Redis
+# - image, postgresql: outside the section that was converted
