@@ -39,12 +39,18 @@ export function mapping<P extends object>(entries: EntriesOf<P>, example: string
     entries: known,
     schema: () => schemaOf(known),
     read(input, at) {
+      if (mayBePassword(input, at)) return at.error(`must be a mapping such as ${example}, got ${typeof input}`);
       if (!isMapping(input)) {
         return at.error(`must be a mapping such as ${example}, got ${describeValue(input)}${hintOf(known, input)}`);
       }
       return readEntries(known, input, at, example) as P;
     },
   };
+}
+
+/** Whether the user may have written a password instead of a reference to its Secret. No error may show such a value. */
+function mayBePassword(input: unknown, at: ReadContext): boolean {
+  return (typeof input === 'string' || typeof input === 'number') && /^auth$|password$/i.test(String(at.path.at(-1)));
 }
 
 /** Returns a hint for a value that should have been a mapping, or an empty string. */
@@ -143,7 +149,8 @@ export function either<T>(
       if (keyword !== undefined && Object.hasOwn(keywords, keyword)) return keywords[keyword];
       const suggestion = typed === undefined ? undefined : nearest(typed, choices);
       const hint = suggestion && suggestion !== typed ? `; did you mean ${suggestion}?` : '';
-      return at.error(`must be ${allowed}, got ${describeValue(input)}${hint}`);
+      const got = hint === '' && mayBePassword(input, at) ? typeof input : describeValue(input);
+      return at.error(`must be ${allowed}, got ${got}${hint}`);
     },
   };
 }

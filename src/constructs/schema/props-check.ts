@@ -3,13 +3,13 @@
 
 import { Construct } from 'constructs';
 import { type AnyEntries, entriesOf, reportUnknown } from './mappings.js';
-import { ReadContext } from './read-context.js';
+import { type HintSources, ReadContext } from './read-context.js';
 import { describeValue, isMapping, type PropClass, required, text, type ValueKind } from './value-kind.js';
 import type { Violation } from './violation.js';
 
 /** Returns the errors in the structure and the types of a value. */
-export function propViolations(kind: ValueKind<unknown>, value: unknown): Violation[] {
-  return violationsOf((at) => check(kind, value, at));
+export function propViolations(kind: ValueKind<unknown>, value: unknown, hints?: HintSources): Violation[] {
+  return violationsOf((at) => check(kind, value, at), hints);
 }
 
 /** @throws Error if the options of a method or constructor do not match their schema */
@@ -17,8 +17,8 @@ export function assertOptions(callee: string, kind: ValueKind<unknown>, options:
   assertValid(callee, propViolations(kind, options));
 }
 
-function violationsOf(run: (at: ReadContext) => void): Violation[] {
-  const context = ReadContext.begin();
+function violationsOf(run: (at: ReadContext) => void, hints?: HintSources): Violation[] {
+  const context = ReadContext.begin(hints);
   run(context);
   return context.errors.map(({ path, message }) => ({ path, message: `'${path.join('.') || 'options'}' ${message}` }));
 }

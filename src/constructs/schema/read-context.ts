@@ -23,8 +23,8 @@ export interface HintSources {
 /** A position in the input that is being read. All positions add their errors to one shared list. */
 export class ReadContext {
   /** Checks props, which are used as they are, and so must have the exact types. */
-  static begin(): ReadContext {
-    return new ReadContext([], {}, false);
+  static begin(hints: HintSources = {}): ReadContext {
+    return new ReadContext([], hints, false);
   }
 
   /** Reads a topology file. */

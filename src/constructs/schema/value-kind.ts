@@ -56,6 +56,7 @@ export function mapped<W extends ValueKind<unknown>, U>(
 export function describeValue(input: unknown): string {
   if (input === null || input === undefined) return 'nothing';
   if (Array.isArray(input)) return 'a list';
+  if (typeof input === 'function') return 'a function';
   if (isOpaque(input)) return `a ${input.constructor.name}`;
   if (typeof input === 'object')
     return Object.keys(input).length > 0 ? `keys (${Object.keys(input).join(', ')})` : '{}';

@@ -7,7 +7,7 @@ import { Auth, SentinelAuth } from '../auth/auth.js';
 import { Persistence } from '../kube/persistence.js';
 import { ExternalRedis } from '../mover/external-redis.js';
 import { Network } from '../network/network.js';
-import { type AnyEntries, entriesOf, entryAt, flagOr, mapping } from '../schema/mappings.js';
+import { type AnyEntries, correctPathOf, entriesOf, entryAt, flagOr, mapping } from '../schema/mappings.js';
 import { nearest } from '../schema/nearest.js';
 import { madeBy, propViolations, reference } from '../schema/props-check.js';
 import { size } from '../schema/quantities.js';
@@ -156,7 +156,13 @@ export function typeViolations(props: RedisSentinelProps, allowsOwnProps = false
   const ours = allowsOwnProps
     ? Object.fromEntries(Object.entries(props).filter(([name]) => nearest(name, known)))
     : props;
-  return propViolations(options(propKeys), ours);
+  return propViolations(options(propKeys), ours, { elsewhere: nestedPropHint });
+}
+
+/** Returns a hint for a top-level prop that is an option of another prop, such as `users`. */
+function nestedPropHint(path: readonly (string | number)[]): string | undefined {
+  const place = path.length === 1 ? correctPathOf(topologyKeys.entries, path.map(String)) : undefined;
+  return place && `It is an option of '${place.slice(0, -1).join('.')}'.`;
 }
 
 export const bindOptions = mapping<BindOptions>(

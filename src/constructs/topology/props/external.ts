@@ -120,6 +120,14 @@ export const externalKeys: EntriesOf<ExternalProps> = {
 
 export const ADDRESS = /^(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9]([-A-Za-z0-9.]*[A-Za-z0-9])?)(:\d{1,5})?$/;
 
+/** Checks a `host` or `host:port`. The error leaves out the login of a URL, which can have a password. */
+export function* addressRules(path: Violation['path'], address: string, example: string): Generator<Violation> {
+  if (hasFormat(ADDRESS, address)) return;
+  const prop = path.filter((step) => typeof step === 'string').join('.');
+  const shown = address.replace(/^(\w+:\/\/)?.*@/s, '$1…@');
+  yield violation(path, `'${prop}' must be a host with an optional port`, shown, `Write it as ${example}.`);
+}
+
 export function* externalRules({ migrateFrom, migrateTo }: ExternalSettings): Generator<Violation> {
   if (migrateFrom) yield* locationRules(migrateFrom, 'migrateFrom');
   if (migrateTo) yield* locationRules(migrateTo, 'migrateTo');
@@ -145,13 +153,7 @@ function* locationRules(external: ExternalRedis, prop: string): Generator<Violat
     );
   }
   for (const [index, address] of addresses.entries()) {
-    if (hasFormat(ADDRESS, address)) continue;
-    yield violation(
-      isServer ? path : [...path, index],
-      `'${path.join('.')}' must be a host with an optional port`,
-      address,
-      'Write it as redis.shop:6379.',
-    );
+    yield* addressRules(isServer ? path : [...path, index], address, 'redis.shop.svc:6379');
   }
   if (external.password) yield* secretRules(external.password, [prop, 'password']);
   if (external.tls) yield* certificateRules(external.tls, prop);

@@ -1,7 +1,8 @@
 import { isIP } from 'node:net';
+import { hasFormat } from '../../schema/tokens.js';
 import type { Violation } from '../../schema/violation.js';
 import type { AccessSettings } from './access.js';
-import type { ExternalSettings } from './external.js';
+import { ADDRESS, type ExternalSettings } from './external.js';
 import type { NamingSettings } from './naming.js';
 import type { StandbySettings } from './standby.js';
 import type { TlsSettings } from './tls.js';
@@ -40,7 +41,8 @@ export function* plainTextRules(
     const other = settings[prop];
     if (!other || other.tls || allowPlainText) continue;
     const addresses = other.server === undefined ? other.sentinels : [other.server];
-    const outside = addresses.find((address) => !isInCluster(address, settings));
+    // A malformed address has its own error, and may be a URL with a password.
+    const outside = addresses.find((address) => hasFormat(ADDRESS, address) && !isInCluster(address, settings));
     if (outside === undefined) continue;
     yield refusal(
       [prop],

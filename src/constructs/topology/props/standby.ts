@@ -1,12 +1,11 @@
 import type { ServiceOptions } from '../../access/services.js';
 import type { OtherSite, OtherSiteTls } from '../../mover/feeder-deployment.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
-import { hasFormat } from '../../schema/tokens.js';
 import { required, text } from '../../schema/value-kind.js';
-import { secretRules, type Violation, violation } from '../../schema/violation.js';
+import { secretRules, type Violation } from '../../schema/violation.js';
 import { serviceKeys, serviceRules } from './access.js';
 import type { BackupSettings } from './backup.js';
-import { ADDRESS, certificateRules, type ExternalSettings, passwordKey, tlsEntries } from './external.js';
+import { addressRules, certificateRules, type ExternalSettings, passwordKey, tlsEntries } from './external.js';
 import { peers } from './network.js';
 import type { PersistenceSettings } from './persistence.js';
 
@@ -53,10 +52,7 @@ export function* standbyRules(settings: CheckedSettings): Generator<Violation> {
   const { standbyOf } = settings;
   if (!standbyOf) return;
   const { server, password, tls, service } = standbyOf;
-  if (!hasFormat(ADDRESS, server)) {
-    const rule = "'standbyOf.server' must be a host with an optional port";
-    yield violation(['standbyOf', 'server'], rule, server, 'Write it as cache.west.example.com:8390.');
-  }
+  yield* addressRules(['standbyOf', 'server'], server, 'cache.west.example.com:8390');
   if (password) yield* secretRules({ key: 'password', ...password }, ['standbyOf', 'password']);
   if (tls) yield* certificateRules(tls, 'standbyOf');
   if (service) yield* serviceRules(['standbyOf', 'service'], service);

@@ -30,6 +30,9 @@ test.each([
   [{ servers: '5' }, "'servers' must be a whole number"],
   [{ backup: { schedule: '@daily' } }, "'backup.to' is required"],
   [{ memroy: 1 }, "'memroy' is unknown here; did you mean 'memory'?"],
+  [{ users: [] }, "'users' is unknown here. It is an option of 'auth'."],
+  [{ downAfter: 5 }, "'downAfter' is unknown here. It is an option of 'failover'."],
+  [{ nodeSelector: {} }, "'nodeSelector' is unknown here. It is an option of 'pod'."],
   [{ access: { mastr: true } }, "did you mean 'master'?"],
 ])('the plain JavaScript props %j are a validation error', (props, message) => {
   expect(() => synthesize(props)).toThrow(TopologyValidationError);
@@ -46,6 +49,22 @@ test('no prop of a wrong type causes a TypeError', () => {
 
 test('a password in place of `auth` is not repeated in the error', () => {
   expect(() => synthesize({ auth: 'hunter2' })).toThrow(/Auth\.fromSecret.*, got string$/);
+});
+
+test.each([
+  { migrateFrom: ExternalRedis.server('old', { password: 'hunter2' as never }) },
+  { migrateFrom: ExternalRedis.server('old', { password: 'a:hunter2' as never }) },
+  { migrateTo: ExternalRedis.sentinels(['new'], { sentinelPassword: 'hunter2' as never }) },
+  { migrateFrom: ExternalRedis.server('rediss://shop:hunter2@redis.example.com:6379') },
+  { migrateTo: ExternalRedis.sentinels([':hunter2@redis.example.com']) },
+  { standbyOf: { server: 'redis://:hunter2@west.example.com' } },
+])('a password in place of a Secret, or in an address, is not repeated in the error: %#', (props) => {
+  expect(() => synthesize(props)).toThrow(TopologyValidationError);
+  expect(() => synthesize(props)).not.toThrow('hunter2');
+});
+
+test('a factory that is not called is reported without its source code', () => {
+  expect(() => synthesize({ network: Network.open })).toThrow(/Network\.clients\(\), got a function$/);
 });
 
 test.each([
