@@ -15,7 +15,7 @@ import { synthesizeWith } from '../../../test/support/checkout.js';
 
 const PROGRAMS = ['gateway', 'agent'];
 const SAMPLES = 5;
-const PAGE_BYTES = 4096;
+const PAGE_BYTES = 16_384;
 const PARALLEL_CONNECTIONS = 20;
 const REPLY_TIMEOUT_MS = 10_000;
 /** An agent refuses a switchover until a replica is ready, so the request is repeated at this interval. */
@@ -60,7 +60,8 @@ export async function main(args: readonly string[]): Promise<number> {
       const client = open();
       idle.push(client);
       for (let count = 0; count < 2; count++) await run(client, 'GET', 'key');
-      await Promise.all(Array.from({ length: 65_536 / PAGE_BYTES }, () => run(reader, 'GET', 'page')));
+      // Node's pool serves only small buffers, so these replies must not arrive together.
+      for (let bytes = 0; bytes < 65_536; bytes += PAGE_BYTES) await run(reader, 'GET', 'page');
     });
     for (const connection of [reader, ...idle]) connection.close();
     rehearsal.writer({ writers: 2, perSecond: 10 });
