@@ -96,7 +96,8 @@ async function applications() {
     chmodSync(join(work, name), 0o666);
   }
   const python = execFileSync('python3.15', ['-c', 'import sys; print(sys.base_prefix, end="")']).toString();
-  // The image lacks some of the libraries that Python links to.
+  // The image lacks time zones and some of the libraries that Python links to.
+  copyFileSync('/usr/share/zoneinfo/UTC', join(work, 'UTC'));
   const linked = execFileSync('sh', ['-c', 'ldd bin/python3.15 lib/python3.15/lib-dynload/*.so'], { cwd: python });
   for (const library of new Set(linked.toString().match(/\/\S+\/lib(expat|ffi|mpdec|sqlite3)\.so\S*/g)))
     copyFileSync(library, join(work, basename(library)));
@@ -126,6 +127,7 @@ async function applications() {
     Object.assign(container, { command: commands[object.metadata.name], securityContext: { runAsUser: 1000 } });
     container.env.push(
       { name: 'PYTHONPATH', value: '/packages' },
+      { name: 'PYTHONTZPATH', value: '/work' },
       { name: 'LD_LIBRARY_PATH', value: '/python/lib:/work' },
     );
     for (const [index, [mountPath, path]] of Object.entries(mounts).entries()) {
