@@ -1,6 +1,7 @@
 import { stringify } from 'yaml';
 import { ReadContext } from '../../constructs/schema/read-context.js';
 import { isMapping } from '../../constructs/schema/value-kind.js';
+import { tlsSecretOf } from '../../constructs/tls/tls.js';
 import { aclPropsOf } from '../../constructs/topology/members.js';
 import { GROUPS, type NamedProps, topologyKeys } from '../../constructs/topology/props.js';
 import { Topology, type TopologySettings } from '../../constructs/topology/settings.js';
@@ -201,7 +202,7 @@ function sentinelLoginOf({ format }: SourceFile, old: string, draft: TopologyDra
 function migrateFromLine(
   { format, sentinels }: SourceFile,
   old: string,
-  { masterName, auth }: TopologySettings,
+  { masterName, auth, tls }: TopologySettings,
   hasPassword: boolean,
   usesSentinels: boolean,
   sentinelLogin: SentinelLogin | undefined,
@@ -219,7 +220,8 @@ function migrateFromLine(
   const { source } = auth;
   const isNamed = source.kind === 'secret' && source.name !== undefined;
   const [secret, key] = isNamed ? [source.name, source.key] : [format.secret?.(old) ?? old, format.secretKey];
-  return `migrateFrom: { ${place}${hasPassword ? `, password: { name: ${secret}, key: ${key} }` : ''} }`;
+  const password = hasPassword ? `, password: { name: ${secret}, key: ${key} }` : '';
+  return `migrateFrom: { ${place}${password}${tls ? `, tls: ${inline(tlsSecretOf(old, tls))}` : ''} }`;
 }
 
 const ORDER = GROUPS.flatMap(({ keys }) => Object.keys(keys));

@@ -274,6 +274,10 @@ test.each([
     'migrateFrom: { sentinels: { hosts: [RELEASE-redis-headless], masterName: shop }, password: { name: RELEASE-redis, key: redis-password } }',
   ],
   [
+    'architecture: replication\nauth: { enabled: false }\ntls: { enabled: true, existingSecret: certs, certCAFilename: ca.pem }',
+    'migrateFrom: { server: RELEASE-redis-headless, tls: { name: certs, keys: { certificate: tls.crt, key: tls.key, ca: ca.pem } } }',
+  ],
+  [
     'architecture: replication\nauth: { existingSecret: ours, existingSecretPasswordKey: redis }',
     'migrateFrom: { server: RELEASE-redis-headless, password: { name: ours, key: redis } }',
   ],
