@@ -189,7 +189,12 @@ export class Exploration {
 
   /** Replaces the writer's connection, whose replies no longer match its commands. */
   private reportExtraReply(reply: unknown): void {
-    this.divergences.push({ copy: 'replies', calls: [...this.calls], item: 'reply', description: JSON.stringify(reply) });
+    this.divergences.push({
+      copy: 'replies',
+      calls: [...this.calls],
+      item: 'reply',
+      description: JSON.stringify(reply),
+    });
     this.clients.writer.close();
     this.clients.writer = new BinaryClient(this.servers.master.endpoint);
   }
