@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-config-696421ad
+  name: cache-config-88bcf083
 data:
   launch.sh: |
     #!/bin/sh
@@ -176,7 +176,6 @@ data:
     repl-backlog-ttl 0
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
-    dual-channel-replication-enabled yes
     repl-timeout 20
     replica-serve-stale-data yes
     propagation-error-behavior panic-on-replicas
@@ -194,7 +193,7 @@ data:
     <load-directives>
 
     requirepass <password>
-    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
+    # The users in users.acl and users.json, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
     masteruser <replication-user>
     masterauth <replication-password>
@@ -205,13 +204,13 @@ data:
     # Sentinel cannot promote this server until the agent raises the priority, after the first sync.
     replica-priority 0
   sentinel-users.acl: |
-    user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
-    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +sentinel|get-primary-addr-by-name +sentinel|primary +sentinel|primaries
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +acl|deluser +client|setname +client|list +client|kill
     user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
     user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
-    user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
-    user cli:admin ~* &* +@all
-    user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
+    user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +sentinel|get-primary-addr-by-name +sentinel|primary +sentinel|primaries +ping +client|setname +client|list +acl|log
+    user cli:admin ~* &* +@all -sentinel|failover
+    user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +sentinel|get-primary-addr-by-name +sentinel|primary +sentinel|primaries
   sentinel.conf: |
     # The agent fills in the placeholders at each start. Passwords come from the mounted Secrets.
     bind <bind-addresses>
@@ -282,8 +281,8 @@ data:
     done
     rm -f "$at.asked" "$at.done"
   users.acl: |
-    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list +module|list +lastsave -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +acl|deluser +acl|dryrun +command|info +script|kill +function|kill +memory|purge
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill +failover
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
@@ -360,7 +359,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-auth-807421c8
+  name: cache-auth-be684adb
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -433,7 +432,27 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-auth-8e729965
+                  name: cache-auth-41ac2418
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    cdk8s-redis-sentinel/users-revision: users-b9922fa4
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: cache
+  name: cache-acl-users
+data:
+  users.json: |
+    {
+      "revision": "users-b9922fa4",
+      "defaultUser": "open",
+      "passwordKey": "password",
+      "users": []
+    }
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -503,7 +522,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-internal-auth-9284dfe5
+  name: cache-internal-auth-ddaa3c8e
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -576,7 +595,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-internal-auth-8e729965
+                  name: cache-internal-auth-41ac2418
 ---
 apiVersion: v1
 kind: Service
@@ -832,23 +851,24 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-7e791019
-      ConfigMap/cache-agent-a7275234
-      ConfigMap/cache-agent-13a103e2
-      ConfigMap/cache-auth-8e729965
-      ConfigMap/cache-config-696421ad
-      ConfigMap/cache-internal-auth-8e729965
-      ConfigMap/cache-verify-37a0b849
-      ConfigMap/cache-verify-7ae80c8d
-      Job.batch/cache-auth-807421c8
-      Job.batch/cache-internal-auth-9284dfe5
-      Job.batch/cache-verify-c4a3af88
+      ConfigMap/cache-agent-beccb08a
+      ConfigMap/cache-agent-3e73ce18
+      ConfigMap/cache-agent-932740ce
+      ConfigMap/cache-auth-41ac2418
+      ConfigMap/cache-config-88bcf083
+      ConfigMap/cache-internal-auth-41ac2418
+      ConfigMap/cache-verify-9d226176
+      ConfigMap/cache-verify-46b93213
+      Job.batch/cache-auth-be684adb
+      Job.batch/cache-internal-auth-ddaa3c8e
+      Job.batch/cache-verify-d72432ae
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
       ServiceAccount/cache-auth
       Role.rbac.authorization.k8s.io/cache-auth
       RoleBinding.rbac.authorization.k8s.io/cache-auth
+      ConfigMap/cache-acl-users
       ServiceAccount/cache-internal-auth
       Role.rbac.authorization.k8s.io/cache-internal-auth
       RoleBinding.rbac.authorization.k8s.io/cache-internal-auth
@@ -949,6 +969,7 @@ spec:
   template:
     metadata:
       annotations:
+        cdk8s-redis-sentinel/revision: cache-0261d1d6
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -1050,6 +1071,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: REVISION
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['cdk8s-redis-sentinel/revision']
             - name: TOPOLOGY
               value: cache
             - name: MASTER_NAME
@@ -1114,6 +1139,8 @@ spec:
               value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: ACL_DIR
+              value: /etc/redis-sentinel/acl
             - name: USERS_DIR
               value: /etc/redis-sentinel/users
             - name: KEPT_DIR
@@ -1156,6 +1183,9 @@ spec:
               readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
+              readOnly: true
+            - mountPath: /etc/redis-sentinel/acl
+              name: acl
               readOnly: true
             - mountPath: /etc/redis-sentinel/users
               name: users
@@ -1234,13 +1264,13 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-config-696421ad
+                  name: cache-config-88bcf083
               - configMap:
-                  name: cache-agent-7e791019
+                  name: cache-agent-beccb08a
               - configMap:
-                  name: cache-agent-a7275234
+                  name: cache-agent-3e73ce18
               - configMap:
-                  name: cache-agent-13a103e2
+                  name: cache-agent-932740ce
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1261,6 +1291,18 @@ spec:
                 path: .owner
             optional: false
             secretName: cache-auth
+        - name: acl
+          projected:
+            defaultMode: 288
+            sources:
+              - configMap:
+                  items:
+                    - key: users.json
+                      path: "@users.json"
+                  name: cache-acl-users
+              - secret:
+                  name: cache-auth
+                  optional: true
         - name: users
           projected:
             defaultMode: 288
@@ -1535,10 +1577,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-c4a3af88
+  name: cache-verify-d72432ae
 spec:
-  activeDeadlineSeconds: 480
-  backoffLimit: 5
+  activeDeadlineSeconds: 1380
+  backoffLimit: 0
   podFailurePolicy:
     rules:
       - action: Ignore
@@ -1548,7 +1590,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-d57fa771
+        cdk8s-redis-sentinel/verifies: cache-0261d1d6
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache
@@ -1593,6 +1635,10 @@ spec:
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
               value: "300"
+            - name: REVISIONS
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['cdk8s-redis-sentinel/verifies']
           image: docker.io/library/node:26.15.1-slim
           name: verify
           resources:
@@ -1631,9 +1677,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-37a0b849
+                  name: cache-verify-9d226176
               - configMap:
-                  name: cache-verify-7ae80c8d
+                  name: cache-verify-46b93213
         - name: password
           secret:
             defaultMode: 288

@@ -25,7 +25,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-config-2634f80a
+  name: company-config-c9c19e82
 data:
   launch.sh: |
     #!/bin/sh
@@ -202,7 +202,7 @@ data:
     <load-directives>
 
     requirepass <password>
-    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
+    # The users in users.acl and users.json, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
     masteruser <replication-user>
     masterauth <replication-password>
@@ -214,7 +214,7 @@ data:
     replica-priority 0
   sentinel-users.acl: |
     user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
-    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +acl|deluser +client|setname +client|list +client|kill
     user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
     user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
     user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
@@ -290,8 +290,8 @@ data:
     done
     rm -f "$at.asked" "$at.done"
   users.acl: |
-    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list +module|list +lastsave -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -vadd -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +acl|deluser +acl|dryrun +command|info +script|kill +function|kill +memory|purge
     user gateway %R~* &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list +latency|histogram
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
@@ -373,7 +373,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-auth-1d4f010f
+  name: company-auth-cb1f8e18
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -451,7 +451,28 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-auth-8e729965
+                  name: company-auth-41ac2418
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    cdk8s-redis-sentinel/users-revision: users-b9922fa4
+  labels:
+    app.kubernetes.io/instance: company
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: company
+    example.com/team: shop
+  name: company-acl-users
+data:
+  users.json: |
+    {
+      "revision": "users-b9922fa4",
+      "defaultUser": "open",
+      "passwordKey": "password",
+      "users": []
+    }
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -525,7 +546,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-internal-auth-59f08cd8
+  name: company-internal-auth-984bc830
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -603,7 +624,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-internal-auth-8e729965
+                  name: company-internal-auth-41ac2418
 ---
 apiVersion: v1
 kind: Service
@@ -865,24 +886,25 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-7e791019
-      ConfigMap/company-agent-a7275234
-      ConfigMap/company-agent-13a103e2
-      ConfigMap/company-auth-8e729965
-      ConfigMap/company-config-2634f80a
-      ConfigMap/company-gateway-c6090d9e
-      ConfigMap/company-internal-auth-8e729965
-      ConfigMap/company-verify-37a0b849
-      ConfigMap/company-verify-7ae80c8d
-      Job.batch/company-auth-1d4f010f
-      Job.batch/company-internal-auth-59f08cd8
-      Job.batch/company-verify-1dd4b92a
+      ConfigMap/company-agent-beccb08a
+      ConfigMap/company-agent-3e73ce18
+      ConfigMap/company-agent-932740ce
+      ConfigMap/company-auth-41ac2418
+      ConfigMap/company-config-c9c19e82
+      ConfigMap/company-gateway-65df15b5
+      ConfigMap/company-internal-auth-41ac2418
+      ConfigMap/company-verify-9d226176
+      ConfigMap/company-verify-46b93213
+      Job.batch/company-auth-cb1f8e18
+      Job.batch/company-internal-auth-984bc830
+      Job.batch/company-verify-6a12b6da
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
       ServiceAccount/company-auth
       Role.rbac.authorization.k8s.io/company-auth
       RoleBinding.rbac.authorization.k8s.io/company-auth
+      ConfigMap/company-acl-users
       ServiceAccount/company-internal-auth
       Role.rbac.authorization.k8s.io/company-internal-auth
       RoleBinding.rbac.authorization.k8s.io/company-internal-auth
@@ -990,6 +1012,8 @@ spec:
   serviceName: company-headless
   template:
     metadata:
+      annotations:
+        cdk8s-redis-sentinel/revision: company-9f2c0003
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: company
@@ -1025,7 +1049,7 @@ spec:
               value: /data
             - name: GRACE
               value: "60"
-          image: mirror.example.com/docker-hub/library/redis:8.2.10@sha256:1111111111111111111111111111111111111111111111111111111111111111
+          image: mirror.example.com/docker-hub/library/redis:8.2.13@sha256:1111111111111111111111111111111111111111111111111111111111111111
           lifecycle:
             preStop:
               exec:
@@ -1115,6 +1139,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: REVISION
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['cdk8s-redis-sentinel/revision']
             - name: TOPOLOGY
               value: company
             - name: MASTER_NAME
@@ -1181,6 +1209,8 @@ spec:
               value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: ACL_DIR
+              value: /etc/redis-sentinel/acl
             - name: USERS_DIR
               value: /etc/redis-sentinel/users
             - name: KEPT_DIR
@@ -1223,6 +1253,9 @@ spec:
               readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
+              readOnly: true
+            - mountPath: /etc/redis-sentinel/acl
+              name: acl
               readOnly: true
             - mountPath: /etc/redis-sentinel/users
               name: users
@@ -1312,7 +1345,7 @@ spec:
               value: /data
             - name: GRACE
               value: "60"
-          image: mirror.example.com/docker-hub/library/redis:8.2.10@sha256:1111111111111111111111111111111111111111111111111111111111111111
+          image: mirror.example.com/docker-hub/library/redis:8.2.13@sha256:1111111111111111111111111111111111111111111111111111111111111111
           name: sentinel
           readinessProbe:
             failureThreshold: 3
@@ -1371,15 +1404,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-config-2634f80a
+                  name: company-config-c9c19e82
               - configMap:
-                  name: company-agent-7e791019
+                  name: company-agent-beccb08a
               - configMap:
-                  name: company-agent-a7275234
+                  name: company-agent-3e73ce18
               - configMap:
-                  name: company-agent-13a103e2
+                  name: company-agent-932740ce
               - configMap:
-                  name: company-gateway-c6090d9e
+                  name: company-gateway-65df15b5
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1400,6 +1433,18 @@ spec:
                 path: .owner
             optional: false
             secretName: company-auth
+        - name: acl
+          projected:
+            defaultMode: 288
+            sources:
+              - configMap:
+                  items:
+                    - key: users.json
+                      path: "@users.json"
+                  name: company-acl-users
+              - secret:
+                  name: company-auth
+                  optional: true
         - name: users
           projected:
             defaultMode: 288
@@ -1692,10 +1737,10 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-1dd4b92a
+  name: company-verify-6a12b6da
 spec:
-  activeDeadlineSeconds: 480
-  backoffLimit: 5
+  activeDeadlineSeconds: 1380
+  backoffLimit: 0
   podFailurePolicy:
     rules:
       - action: Ignore
@@ -1705,7 +1750,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-b0edd7a2
+        cdk8s-redis-sentinel/verifies: company-9f2c0003
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company
@@ -1753,6 +1798,10 @@ spec:
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
               value: "300"
+            - name: REVISIONS
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['cdk8s-redis-sentinel/verifies']
           image: mirror.example.com/docker-hub/library/node:26.15.1-slim@sha256:2222222222222222222222222222222222222222222222222222222222222222
           name: verify
           resources:
@@ -1795,9 +1844,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: company-verify-37a0b849
+                  name: company-verify-9d226176
               - configMap:
-                  name: company-verify-7ae80c8d
+                  name: company-verify-46b93213
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-config-2634f80a
+  name: production-config-c9c19e82
 data:
   launch.sh: |
     #!/bin/sh
@@ -200,7 +200,7 @@ data:
     <load-directives>
 
     requirepass <password>
-    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
+    # The users in users.acl and users.json, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
     masteruser <replication-user>
     masterauth <replication-password>
@@ -212,7 +212,7 @@ data:
     replica-priority 0
   sentinel-users.acl: |
     user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
-    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +acl|deluser +client|setname +client|list +client|kill
     user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
     user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
     user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
@@ -288,8 +288,8 @@ data:
     done
     rm -f "$at.asked" "$at.done"
   users.acl: |
-    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list +module|list +lastsave -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -vadd -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +acl|deluser +acl|dryrun +command|info +script|kill +function|kill +memory|purge
     user gateway %R~* &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list +latency|histogram
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
@@ -298,6 +298,26 @@ data:
     user cli:admin ~* &* +@all
     user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
 immutable: true
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    cdk8s-redis-sentinel/users-revision: users-b9922fa4
+  labels:
+    app.kubernetes.io/instance: production
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: production
+  name: production-acl-users
+data:
+  users.json: |
+    {
+      "revision": "users-b9922fa4",
+      "defaultUser": "open",
+      "passwordKey": "password",
+      "users": []
+    }
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -367,7 +387,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-internal-auth-a1f29467
+  name: production-internal-auth-412cd827
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -440,7 +460,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-internal-auth-8e729965
+                  name: production-internal-auth-41ac2418
 ---
 apiVersion: v1
 kind: Service
@@ -696,19 +716,20 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-7e791019
-      ConfigMap/production-agent-a7275234
-      ConfigMap/production-agent-13a103e2
-      ConfigMap/production-config-2634f80a
-      ConfigMap/production-gateway-c6090d9e
-      ConfigMap/production-internal-auth-8e729965
-      ConfigMap/production-verify-37a0b849
-      ConfigMap/production-verify-7ae80c8d
-      Job.batch/production-internal-auth-a1f29467
-      Job.batch/production-verify-14b05f51
+      ConfigMap/production-agent-beccb08a
+      ConfigMap/production-agent-3e73ce18
+      ConfigMap/production-agent-932740ce
+      ConfigMap/production-config-c9c19e82
+      ConfigMap/production-gateway-65df15b5
+      ConfigMap/production-internal-auth-41ac2418
+      ConfigMap/production-verify-9d226176
+      ConfigMap/production-verify-46b93213
+      Job.batch/production-internal-auth-412cd827
+      Job.batch/production-verify-d7e431c3
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
+      ConfigMap/production-acl-users
       ServiceAccount/production-internal-auth
       Role.rbac.authorization.k8s.io/production-internal-auth
       RoleBinding.rbac.authorization.k8s.io/production-internal-auth
@@ -813,6 +834,8 @@ spec:
   serviceName: production-headless
   template:
     metadata:
+      annotations:
+        cdk8s-redis-sentinel/revision: production-10ae8aa9
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: production
@@ -847,7 +870,7 @@ spec:
               value: /data
             - name: GRACE
               value: "60"
-          image: docker.io/library/redis:8.2.10
+          image: docker.io/library/redis:8.2.13
           lifecycle:
             preStop:
               exec:
@@ -919,6 +942,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: REVISION
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['cdk8s-redis-sentinel/revision']
             - name: TOPOLOGY
               value: production
             - name: MASTER_NAME
@@ -985,6 +1012,8 @@ spec:
               value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: ACL_DIR
+              value: /etc/redis-sentinel/acl
             - name: USERS_DIR
               value: /etc/redis-sentinel/users
             - name: KEPT_DIR
@@ -1027,6 +1056,9 @@ spec:
               readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
+              readOnly: true
+            - mountPath: /etc/redis-sentinel/acl
+              name: acl
               readOnly: true
             - mountPath: /etc/redis-sentinel/users
               name: users
@@ -1116,7 +1148,7 @@ spec:
               value: /data
             - name: GRACE
               value: "60"
-          image: docker.io/library/redis:8.2.10
+          image: docker.io/library/redis:8.2.13
           name: sentinel
           readinessProbe:
             failureThreshold: 3
@@ -1171,15 +1203,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-config-2634f80a
+                  name: production-config-c9c19e82
               - configMap:
-                  name: production-agent-7e791019
+                  name: production-agent-beccb08a
               - configMap:
-                  name: production-agent-a7275234
+                  name: production-agent-3e73ce18
               - configMap:
-                  name: production-agent-13a103e2
+                  name: production-agent-932740ce
               - configMap:
-                  name: production-gateway-c6090d9e
+                  name: production-gateway-65df15b5
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1198,6 +1230,18 @@ spec:
                 path: password
             optional: true
             secretName: production-auth
+        - name: acl
+          projected:
+            defaultMode: 288
+            sources:
+              - configMap:
+                  items:
+                    - key: users.json
+                      path: "@users.json"
+                  name: production-acl-users
+              - secret:
+                  name: production-auth
+                  optional: true
         - name: users
           projected:
             defaultMode: 288
@@ -1484,10 +1528,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-14b05f51
+  name: production-verify-d7e431c3
 spec:
-  activeDeadlineSeconds: 480
-  backoffLimit: 5
+  activeDeadlineSeconds: 1380
+  backoffLimit: 0
   podFailurePolicy:
     rules:
       - action: Ignore
@@ -1497,7 +1541,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-35947a6e
+        cdk8s-redis-sentinel/verifies: production-10ae8aa9
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production
@@ -1544,6 +1588,10 @@ spec:
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
               value: "300"
+            - name: REVISIONS
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['cdk8s-redis-sentinel/verifies']
           image: docker.io/library/node:26.15.1-slim
           name: verify
           resources:
@@ -1582,9 +1630,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-37a0b849
+                  name: production-verify-9d226176
               - configMap:
-                  name: production-verify-7ae80c8d
+                  name: production-verify-46b93213
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-config-a4aa17c0
+  name: quickstart-config-8295e8d6
 data:
   launch.sh: |
     #!/bin/sh
@@ -200,7 +200,7 @@ data:
     <load-directives>
 
     requirepass <password>
-    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
+    # The users in users.acl and users.json, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
     masteruser <replication-user>
     masterauth <replication-password>
@@ -212,7 +212,7 @@ data:
     replica-priority 0
   sentinel-users.acl: |
     user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
-    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +acl|deluser +client|setname +client|list +client|kill
     user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
     user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
     user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
@@ -288,8 +288,8 @@ data:
     done
     rm -f "$at.asked" "$at.done"
   users.acl: |
-    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
-    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list +module|list +lastsave -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -vadd -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +acl|deluser +acl|dryrun +command|info +script|kill +function|kill +memory|purge
     user gateway %R~* &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list +latency|histogram
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
@@ -367,7 +367,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-auth-c94dccdb
+  name: quickstart-auth-effbf6b6
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -440,7 +440,27 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-auth-8e729965
+                  name: quickstart-auth-41ac2418
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    cdk8s-redis-sentinel/users-revision: users-b9922fa4
+  labels:
+    app.kubernetes.io/instance: quickstart
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: quickstart
+  name: quickstart-acl-users
+data:
+  users.json: |
+    {
+      "revision": "users-b9922fa4",
+      "defaultUser": "open",
+      "passwordKey": "password",
+      "users": []
+    }
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -510,7 +530,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-internal-auth-9174ea2a
+  name: quickstart-internal-auth-287163b1
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -583,7 +603,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-internal-auth-8e729965
+                  name: quickstart-internal-auth-41ac2418
 ---
 apiVersion: v1
 kind: Service
@@ -839,24 +859,25 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-7e791019
-      ConfigMap/quickstart-agent-a7275234
-      ConfigMap/quickstart-agent-13a103e2
-      ConfigMap/quickstart-auth-8e729965
-      ConfigMap/quickstart-config-a4aa17c0
-      ConfigMap/quickstart-gateway-c6090d9e
-      ConfigMap/quickstart-internal-auth-8e729965
-      ConfigMap/quickstart-verify-37a0b849
-      ConfigMap/quickstart-verify-7ae80c8d
-      Job.batch/quickstart-auth-c94dccdb
-      Job.batch/quickstart-internal-auth-9174ea2a
-      Job.batch/quickstart-verify-c7ebd537
+      ConfigMap/quickstart-agent-beccb08a
+      ConfigMap/quickstart-agent-3e73ce18
+      ConfigMap/quickstart-agent-932740ce
+      ConfigMap/quickstart-auth-41ac2418
+      ConfigMap/quickstart-config-8295e8d6
+      ConfigMap/quickstart-gateway-65df15b5
+      ConfigMap/quickstart-internal-auth-41ac2418
+      ConfigMap/quickstart-verify-9d226176
+      ConfigMap/quickstart-verify-46b93213
+      Job.batch/quickstart-auth-effbf6b6
+      Job.batch/quickstart-internal-auth-287163b1
+      Job.batch/quickstart-verify-419b8788
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
       ServiceAccount/quickstart-auth
       Role.rbac.authorization.k8s.io/quickstart-auth
       RoleBinding.rbac.authorization.k8s.io/quickstart-auth
+      ConfigMap/quickstart-acl-users
       ServiceAccount/quickstart-internal-auth
       Role.rbac.authorization.k8s.io/quickstart-internal-auth
       RoleBinding.rbac.authorization.k8s.io/quickstart-internal-auth
@@ -961,6 +982,8 @@ spec:
   serviceName: quickstart-headless
   template:
     metadata:
+      annotations:
+        cdk8s-redis-sentinel/revision: quickstart-8e5bfff5
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: quickstart
@@ -995,7 +1018,7 @@ spec:
               value: /data
             - name: GRACE
               value: "60"
-          image: docker.io/library/redis:8.2.10
+          image: docker.io/library/redis:8.2.13
           lifecycle:
             preStop:
               exec:
@@ -1067,6 +1090,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: REVISION
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['cdk8s-redis-sentinel/revision']
             - name: TOPOLOGY
               value: quickstart
             - name: MASTER_NAME
@@ -1133,6 +1160,8 @@ spec:
               value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: ACL_DIR
+              value: /etc/redis-sentinel/acl
             - name: USERS_DIR
               value: /etc/redis-sentinel/users
             - name: KEPT_DIR
@@ -1175,6 +1204,9 @@ spec:
               readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
+              readOnly: true
+            - mountPath: /etc/redis-sentinel/acl
+              name: acl
               readOnly: true
             - mountPath: /etc/redis-sentinel/users
               name: users
@@ -1264,7 +1296,7 @@ spec:
               value: /data
             - name: GRACE
               value: "60"
-          image: docker.io/library/redis:8.2.10
+          image: docker.io/library/redis:8.2.13
           name: sentinel
           readinessProbe:
             failureThreshold: 3
@@ -1319,15 +1351,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-config-a4aa17c0
+                  name: quickstart-config-8295e8d6
               - configMap:
-                  name: quickstart-agent-7e791019
+                  name: quickstart-agent-beccb08a
               - configMap:
-                  name: quickstart-agent-a7275234
+                  name: quickstart-agent-3e73ce18
               - configMap:
-                  name: quickstart-agent-13a103e2
+                  name: quickstart-agent-932740ce
               - configMap:
-                  name: quickstart-gateway-c6090d9e
+                  name: quickstart-gateway-65df15b5
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1348,6 +1380,18 @@ spec:
                 path: .owner
             optional: false
             secretName: quickstart-auth
+        - name: acl
+          projected:
+            defaultMode: 288
+            sources:
+              - configMap:
+                  items:
+                    - key: users.json
+                      path: "@users.json"
+                  name: quickstart-acl-users
+              - secret:
+                  name: quickstart-auth
+                  optional: true
         - name: users
           projected:
             defaultMode: 288
@@ -1634,10 +1678,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-c7ebd537
+  name: quickstart-verify-419b8788
 spec:
-  activeDeadlineSeconds: 480
-  backoffLimit: 5
+  activeDeadlineSeconds: 1380
+  backoffLimit: 0
   podFailurePolicy:
     rules:
       - action: Ignore
@@ -1647,7 +1691,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-06181349
+        cdk8s-redis-sentinel/verifies: quickstart-8e5bfff5
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart
@@ -1694,6 +1738,10 @@ spec:
               value: /etc/redis-sentinel/auth/password
             - name: READY_TIMEOUT
               value: "300"
+            - name: REVISIONS
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['cdk8s-redis-sentinel/verifies']
           image: docker.io/library/node:26.15.1-slim
           name: verify
           resources:
@@ -1732,9 +1780,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: quickstart-verify-37a0b849
+                  name: quickstart-verify-9d226176
               - configMap:
-                  name: quickstart-verify-7ae80c8d
+                  name: quickstart-verify-46b93213
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-config-9f14666c
+  name: secure-config-c5afb7c5
 data:
   launch.sh: |
     #!/bin/sh
@@ -206,8 +206,8 @@ data:
     # 'replica-serve-stale-data no' until the first sync, and any settings that are needed to load the data files.
     <load-directives>
 
-    # There is no requirepass, because the users in 'auth.users' replace the default user.
-    # The users in users.acl, with hashes of their passwords. 'default' has no administrative commands.
+    requirepass <password>
+    # The users in users.acl and users.json, with hashes of their passwords. 'default' has no administrative commands.
     <acl-users>
     masteruser <replication-user>
     masterauth <replication-password>
@@ -218,14 +218,13 @@ data:
     # Sentinel cannot promote this server until the agent raises the priority, after the first sync.
     replica-priority 0
   sentinel-users.acl: |
-    user default off resetpass ~* &* +@all
-    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
+    user default &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +acl|deluser +client|setname +client|list +client|kill
     user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
     user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
     user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
     user cli:admin ~* &* +@all
     user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
-    user shop &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
   sentinel.conf: |
     # The agent fills in the placeholders at each start. Passwords come from the mounted Secrets.
     bind <bind-addresses>
@@ -304,8 +303,8 @@ data:
     done
     rm -f "$at.asked" "$at.done"
   users.acl: |
-    user default off resetpass ~* &* +@all
-    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +command|info +script|kill +function|kill +memory|purge
+    user default %R~* ~[^r]* ~r[^e]* ~r ~re[^d]* ~re ~red[^i]* ~red ~redi[^s]* ~redi ~redis[^-]* ~redis ~redis-[^s]* ~redis- ~redis-s[^e]* ~redis-s ~redis-se[^n]* ~redis-se ~redis-sen[^t]* ~redis-sen ~redis-sent[^i]* ~redis-sent ~redis-senti[^n]* ~redis-senti ~redis-sentin[^e]* ~redis-sentin ~redis-sentine[^l]* ~redis-sentine ~redis-sentinel[^:]* ~redis-sentinel ~redis-sentinel:[^a]* ~redis-sentinel: ~redis-sentinel:a[^g]* ~redis-sentinel:a ~redis-sentinel:ag[^e]* ~redis-sentinel:ag ~redis-sentinel:age[^n]* ~redis-sentinel:age ~redis-sentinel:agen[^t]* ~redis-sentinel:agen ~redis-sentinel:agent[^:]* ~redis-sentinel:agent ~redis-sentinel:agent:[^m]* ~redis-sentinel:agent: ~redis-sentinel:agent:m[^a]* ~redis-sentinel:agent:m ~redis-sentinel:agent:ma[^r]* ~redis-sentinel:agent:ma ~redis-sentinel:agent:mar[^k]* ~redis-sentinel:agent:mar ~redis-sentinel:agent:mark?* ~ &* -@all +@all -@admin -migrate -script|debug +role +client|list +module|list +lastsave -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -vadd -publish (+publish &[^_r]* &_[^_]* &_ &__[^s]* &__ &__s[^e]* &__s &__se[^n]* &__se &__sen[^t]* &__sen &__sent[^i]* &__sent &__senti[^n]* &__senti &__sentin[^e]* &__sentin &__sentine[^l]* &__sentine &__sentinel[^_]* &__sentinel &__sentinel_[^_]* &__sentinel_ &__sentinel__[^:]* &__sentinel__ &__sentinel__:[^h]* &__sentinel__: &__sentinel__:h[^e]* &__sentinel__:h &__sentinel__:he[^l]* &__sentinel__:he &__sentinel__:hel[^l]* &__sentinel__:hel &__sentinel__:hell[^o]* &__sentinel__:hell &__sentinel__:hello?* &r[^e]* &r &re[^d]* &re &red[^i]* &red &redi[^s]* &redi &redis[^-]* &redis &redis-[^s]* &redis- &redis-s[^e]* &redis-s &redis-se[^n]* &redis-se &redis-sen[^t]* &redis-sen &redis-sent[^i]* &redis-sent &redis-senti[^n]* &redis-senti &redis-sentin[^e]* &redis-sentin &redis-sentine[^l]* &redis-sentine &redis-sentinel[^:]* &redis-sentinel &redis-sentinel:[^a]* &redis-sentinel: &redis-sentinel:a[^g]* &redis-sentinel:a &redis-sentinel:ag[^e]* &redis-sentinel:ag &redis-sentinel:age[^n]* &redis-sentinel:age &redis-sentinel:agen[^t]* &redis-sentinel:agen &redis-sentinel:agent[^:]* &redis-sentinel:agent &redis-sentinel:agent:[^c]* &redis-sentinel:agent: &redis-sentinel:agent:c[^o]* &redis-sentinel:agent:c &redis-sentinel:agent:co[^n]* &redis-sentinel:agent:co &redis-sentinel:agent:con[^f]* &redis-sentinel:agent:con &redis-sentinel:agent:conf[^i]* &redis-sentinel:agent:conf &redis-sentinel:agent:confi[^r]* &redis-sentinel:agent:confi &redis-sentinel:agent:confir[^m]* &redis-sentinel:agent:confir &redis-sentinel:agent:confirm?*)
+    user agent ~redis-sentinel:agent:mark -@all +ping +info +multi +exec +set +del +eval +bgsave +acl|list +acl|users +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|list +client|kill +client|pause +client|unpause +acl|deluser +acl|dryrun +command|info +script|kill +function|kill +memory|purge
     user gateway %R~* &redis-sentinel:agent:confirm -@all +@connection -@admin -@dangerous +info +role +spublish +wait +client|no-evict +client|list +latency|histogram
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +client|setname +client|kill
@@ -313,8 +312,181 @@ data:
     user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user cli:admin ~* &* +@all
     user verification ~redis-sentinel:verification:* %R~* -@all +ping +info +role +hello +set +get +mget +del +unlink +ttl +wait +client|setname +client|list +select +scan +randomkey +watch +multi +exec +eval_ro +type +pttl +pexpiretime +strlen +getrange +llen +lrange +zcard +zrange +xlen +xrange +scard +smembers +hlen +hgetall
-    user shop ~shop:* &shop:* -@all +@all -@admin -@dangerous -function -script|debug +info +role -scan -randomkey -keys -client|tracking -flushdb -flushall -swapdb -georadius -georadiusbymember -pubsub -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex
 immutable: true
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    cdk8s-redis-sentinel/users-revision: users-545e6fbd
+  labels:
+    app.kubernetes.io/instance: secure
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: secure
+  name: secure-acl-users
+data:
+  users.json: |
+    {
+      "revision": "users-545e6fbd",
+      "defaultUser": "drained",
+      "passwordKey": "password",
+      "users": [
+        {
+          "name": "shop",
+          "passwordKey": "shop",
+          "rules": "~shop:* &shop:* -@all +@all -@admin -@dangerous -function -script|debug +info +role +module|list +lastsave -scan -randomkey -keys -client|tracking -flushdb -flushall -swapdb -georadius -georadiusbymember -pubsub -hexpire -hexpireat -hpexpire -hpexpireat -hsetex -hgetex -vadd"
+        }
+      ]
+    }
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: secure
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: secure
+  name: secure-user-secrets
+automountServiceAccountToken: false
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: secure
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: secure
+  name: secure-user-secrets
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - secrets
+    verbs:
+      - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - secure.user.shop
+    resources:
+      - secrets
+    verbs:
+      - get
+      - patch
+  - apiGroups:
+      - ""
+    resourceNames:
+      - secure-auth
+      - secure-tls
+    resources:
+      - secrets
+    verbs:
+      - get
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: secure
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: secure
+  name: secure-user-secrets
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: secure-user-secrets
+subjects:
+  - kind: ServiceAccount
+    name: secure-user-secrets
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
+  labels:
+    app.kubernetes.io/component: secret
+    app.kubernetes.io/instance: secure
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    cdk8s-redis-sentinel/topology: secure
+  name: secure-user-secrets-850d458d
+spec:
+  backoffLimit: 6
+  podFailurePolicy:
+    rules:
+      - action: Ignore
+        onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: secret
+        app.kubernetes.io/instance: secure
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        cdk8s-redis-sentinel/topology: secure
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - node
+            - /etc/redis-sentinel/program/create-secret.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: USER_SECRETS
+              value: '{"users":[{"name":"shop","secret":"secure.user.shop","password":{"name":"secure-auth","key":"shop"}}],"ca":{"name":"secure-tls","key":"ca.crt"},"agents":[{"host":"secure-0","port":8379},{"host":"secure-1","port":8379},{"host":"secure-2","port":8379}]}'
+            - name: ACCOUNT_DIR
+              value: /var/run/secrets/kubernetes.io/serviceaccount
+            - name: LABELS
+              value: '{"app.kubernetes.io/name":"redis-sentinel","app.kubernetes.io/instance":"secure","app.kubernetes.io/component":"secret","app.kubernetes.io/managed-by":"cdk8s-redis-sentinel","cdk8s-redis-sentinel/topology":"secure"}'
+          image: docker.io/library/node:26.15.1-slim
+          name: create-secret
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/program
+              name: program
+              readOnly: true
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: secure-user-secrets
+      volumes:
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: secure-user-secrets-41ac2418
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -384,7 +556,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-internal-auth-7fb44e9c
+  name: secure-internal-auth-42cb3861
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -457,7 +629,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-internal-auth-8e729965
+                  name: secure-internal-auth-41ac2418
 ---
 apiVersion: v1
 kind: Service
@@ -717,19 +889,25 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-7e791019
-      ConfigMap/secure-agent-a7275234
-      ConfigMap/secure-agent-13a103e2
-      ConfigMap/secure-config-9f14666c
-      ConfigMap/secure-gateway-c6090d9e
-      ConfigMap/secure-internal-auth-8e729965
-      ConfigMap/secure-verify-37a0b849
-      ConfigMap/secure-verify-7ae80c8d
-      Job.batch/secure-internal-auth-7fb44e9c
-      Job.batch/secure-verify-79654355
+      ConfigMap/secure-agent-beccb08a
+      ConfigMap/secure-agent-3e73ce18
+      ConfigMap/secure-agent-932740ce
+      ConfigMap/secure-config-c5afb7c5
+      ConfigMap/secure-gateway-65df15b5
+      ConfigMap/secure-internal-auth-41ac2418
+      ConfigMap/secure-user-secrets-41ac2418
+      ConfigMap/secure-verify-9d226176
+      ConfigMap/secure-verify-46b93213
+      Job.batch/secure-internal-auth-42cb3861
+      Job.batch/secure-user-secrets-850d458d
+      Job.batch/secure-verify-b42a7045
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
+      ConfigMap/secure-acl-users
+      ServiceAccount/secure-user-secrets
+      Role.rbac.authorization.k8s.io/secure-user-secrets
+      RoleBinding.rbac.authorization.k8s.io/secure-user-secrets
       ServiceAccount/secure-internal-auth
       Role.rbac.authorization.k8s.io/secure-internal-auth
       RoleBinding.rbac.authorization.k8s.io/secure-internal-auth
@@ -842,6 +1020,8 @@ spec:
   serviceName: secure-headless
   template:
     metadata:
+      annotations:
+        cdk8s-redis-sentinel/revision: secure-bf1129d8
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: secure
@@ -876,7 +1056,7 @@ spec:
               value: /data
             - name: GRACE
               value: "60"
-          image: docker.io/library/redis:8.2.10
+          image: docker.io/library/redis:8.2.13
           lifecycle:
             preStop:
               exec:
@@ -990,6 +1170,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: REVISION
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['cdk8s-redis-sentinel/revision']
             - name: TOPOLOGY
               value: secure
             - name: MASTER_NAME
@@ -1056,6 +1240,8 @@ spec:
               value: /etc/redis-sentinel/internal-auth/password
             - name: PASSWORD_FILE
               value: /etc/redis-sentinel/auth/password
+            - name: ACL_DIR
+              value: /etc/redis-sentinel/acl
             - name: USERS_DIR
               value: /etc/redis-sentinel/users
             - name: KEPT_DIR
@@ -1113,6 +1299,9 @@ spec:
               readOnly: true
             - mountPath: /etc/redis-sentinel/auth
               name: auth
+              readOnly: true
+            - mountPath: /etc/redis-sentinel/acl
+              name: acl
               readOnly: true
             - mountPath: /etc/redis-sentinel/users
               name: users
@@ -1209,7 +1398,7 @@ spec:
               value: /data
             - name: GRACE
               value: "60"
-          image: docker.io/library/redis:8.2.10
+          image: docker.io/library/redis:8.2.13
           name: sentinel
           readinessProbe:
             failureThreshold: 3
@@ -1268,15 +1457,15 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-9f14666c
+                  name: secure-config-c5afb7c5
               - configMap:
-                  name: secure-agent-7e791019
+                  name: secure-agent-beccb08a
               - configMap:
-                  name: secure-agent-a7275234
+                  name: secure-agent-3e73ce18
               - configMap:
-                  name: secure-agent-13a103e2
+                  name: secure-agent-932740ce
               - configMap:
-                  name: secure-gateway-c6090d9e
+                  name: secure-gateway-65df15b5
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1295,16 +1484,22 @@ spec:
                 path: password
             optional: true
             secretName: secure-auth
+        - name: acl
+          projected:
+            defaultMode: 288
+            sources:
+              - configMap:
+                  items:
+                    - key: users.json
+                      path: "@users.json"
+                  name: secure-acl-users
+              - secret:
+                  name: secure-auth
+                  optional: true
         - name: users
           projected:
             defaultMode: 288
             sources:
-              - secret:
-                  items:
-                    - key: shop
-                      path: shop
-                  name: secure-auth
-                  optional: true
               - secret:
                   items:
                     - key: verification
@@ -1488,6 +1683,19 @@ spec:
       ports:
         - port: 8380
           protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - secret
+            matchLabels:
+              app.kubernetes.io/instance: secure
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 8379
+          protocol: TCP
   podSelector:
     matchExpressions:
       - key: app.kubernetes.io/component
@@ -1603,10 +1811,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-79654355
+  name: secure-verify-b42a7045
 spec:
-  activeDeadlineSeconds: 480
-  backoffLimit: 5
+  activeDeadlineSeconds: 1380
+  backoffLimit: 0
   podFailurePolicy:
     rules:
       - action: Ignore
@@ -1616,7 +1824,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-cfa881a0
+        cdk8s-redis-sentinel/verifies: secure-bf1129d8
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure
@@ -1669,6 +1877,10 @@ spec:
               value: /etc/redis-sentinel/tls/ca.crt
             - name: READY_TIMEOUT
               value: "300"
+            - name: REVISIONS
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.annotations['cdk8s-redis-sentinel/verifies']
           image: docker.io/library/node:26.15.1-slim
           name: verify
           resources:
@@ -1710,9 +1922,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-37a0b849
+                  name: secure-verify-9d226176
               - configMap:
-                  name: secure-verify-7ae80c8d
+                  name: secure-verify-46b93213
         - name: password
           secret:
             defaultMode: 288
