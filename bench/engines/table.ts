@@ -46,7 +46,7 @@ export function withBugTable(page: string, results: EngineResults): string {
       const affected = lines.filter((line) => hasBug(`${kind} ${line}.`));
       return affected.length > 0 ? `${title} ${affected.join(', ')}` : [];
     });
-    return [change, effect, found.join('; '), denied ? '[yes](#denied-commands)' : 'no'];
+    return [change, effect, found.join('; ') || 'no recorded run', denied ? '[yes](#denied-commands)' : 'no'];
   });
   return withTable(page, ['Change', 'Effect after a failover or a restart', 'Found in', 'Prevented'], rows);
 }

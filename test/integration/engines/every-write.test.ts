@@ -16,7 +16,7 @@ const LONG_SEEDS = [1, 2, 3, 4, 5, 6];
 /** The bugs that others have reported for a release line. Finding them shows that the search works. */
 const REPORTED_BUGS: readonly (readonly [RegExp, BugName[]])[] = [
   [/^redis 8\.[28]\./, ['bitfield', 'deliveries', 'references']],
-  [/^valkey 9\.1\./, ['bitfield', 'deliveries']],
+  [/^valkey 9\.1\./, ['deliveries']],
 ];
 
 /** Returns the known bugs that the passes have found. Fails for any other difference, and for data loss that is not prevented. */

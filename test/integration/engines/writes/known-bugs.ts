@@ -66,6 +66,11 @@ export const KNOWN_BUGS = {
     effect: 'Their delivery counts and idle times are those of the first delivery',
     matches: after(/^XREADGROUP /, / deliveries$/),
   },
+  'entries-read': {
+    change: "A group's count of read entries, after `XGROUP SETID … ENTRIESREAD`",
+    effect: '`XINFO GROUPS` reports another lag',
+    matches: after(/^X(READGROUP|CLAIM) /, / counters$/),
+  },
   consumers: {
     change: 'A consumer that a read or claim creates without giving it an entry',
     effect: 'The idle consumer is missing until its next command',
