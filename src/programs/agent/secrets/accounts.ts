@@ -24,8 +24,11 @@ const ACL_TEMPLATES: Readonly<Record<PasswordProcess, string>> = {
  * The ACL selector that the default user has while the server loads its data. A server replays its append-only file as
  * that user, and silently skips each denied command of a transaction. Clients cannot use the selector, because it is
  * removed when the server gets its first role, and the server is read-only until then.
+ *
+ * Each core command is in `@fast` or `@slow`, so the first rules allow only the modules' commands without a category.
+ * One of them is VADD, which the agent may deny during the load, and which cannot be named before the server runs.
  */
-export const LOAD_SELECTOR = '(~* +@write)';
+export const LOAD_SELECTOR = '(~* +@all -@fast -@slow +@write)';
 
 /**
  * The rules with which an application's user starts on a server. A rule that the engine rejects would keep the server
