@@ -92,17 +92,8 @@ export class KnownUsers {
     const mounted = readText(this.mountedPath);
     const list = mounted !== this.stored.mounted && parseList(mounted);
     if (!list) return;
-    const { version, drainsUntil, list: before } = this.shared;
-    const hasFirstUsers = version > 0 && before.users.length === 0 && list.defaultUser === 'drained';
-    this.merge(
-      {
-        list,
-        version: Math.max(version + 1, Date.now()),
-        accepted: [],
-        drainsUntil: hasFirstUsers ? Date.now() + DRAIN_MS : drainsUntil,
-      },
-      mounted,
-    );
+    const version = Math.max(this.shared.version + 1, Date.now());
+    this.merge({ ...this.shared, list, version }, mounted);
   }
 
   /** Records rules that the server has accepted. */
@@ -120,12 +111,15 @@ export class KnownUsers {
     const isNewer =
       other.version > own.version || (other.version === own.version && other.list.revision > own.list.revision);
     const { list, version } = isNewer ? other : own;
+    // A new pod cannot tell that its users are the first ones, and can send them before any kubelet delivers them.
+    const hasFirstUsers = own.version > 0 && own.list.users.length === 0 && list.defaultUser === 'drained';
+    const firstDrainEnd = hasFirstUsers ? Math.min(version, Date.now()) + DRAIN_MS : 0;
     const candidates = [...own.accepted, ...other.accepted].sort((a, b) => b.version - a.version);
     const shared = {
       list,
       version,
       accepted: list.users.flatMap(({ name }) => candidates.find((one) => one.name === name) ?? []),
-      drainsUntil: Math.max(own.drainsUntil, other.drainsUntil),
+      drainsUntil: Math.max(own.drainsUntil, other.drainsUntil, firstDrainEnd),
     };
     const names = [...new Set([...this.names, ...list.users.map(({ name }) => name)])];
     const text = JSON.stringify({ shared, mounted, names });

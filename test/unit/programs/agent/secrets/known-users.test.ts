@@ -76,6 +76,21 @@ it('the first users disable the default user only after its last connection', ()
   expect([one.known.isDefaultOpen, other.known.isDefaultOpen]).toEqual([false, false]);
 });
 
+it.each([
+  { lateMs: 0, isOpen: true },
+  { lateMs: DRAIN_MS - 1, isOpen: true },
+  { lateMs: DRAIN_MS, isOpen: false },
+])('first users that come from a new pod, $lateMs ms late, leave the default user open: $isOpen', (test) => {
+  setClock(1000);
+  const running = pod(NONE);
+  setClock(2000);
+  const replaced = pod(WIDE);
+  setClock(2000 + test.lateMs);
+  exchange(replaced, running);
+  running.deliver(WIDE);
+  expect([running.known.isDefaultOpen, replaced.known.isDefaultOpen]).toEqual([test.isOpen, test.isOpen]);
+});
+
 it('an explicit setting disables the default user at once', () => {
   const { known, deliver } = pod(NONE);
   deliver(WIDE);
