@@ -11,6 +11,8 @@ const UNREPORTED = ['dump', 'xpending'];
  * and `TS.GET` can read the source of a compaction.
  */
 const SELF_CONTAINED_MODULES = /^(json|bf|cf|cms|topk|tdigest)\./;
+/** In Redis 8.6 to 8.10, the JSON module declares only the first of this command's keys. */
+const MISDECLARED = 'json.mget';
 const CERTAIN_FLAGS = ['RO', 'access'];
 
 /** The positions of some keys among the arguments of a command. The command's name has the position 0. */
@@ -41,7 +43,8 @@ export function readCommandsIn(reply: Reply): ReadCommand[] {
     // A script can read keys that it has not declared. All commands that run one are in this group.
     const isScript = /^(eval|fcall)/.test(name);
     const isForeign = flags.includes('module') && !SELF_CONTAINED_MODULES.test(name);
-    const isCertain = keys.length > 0 && !isScript && !isForeign && !UNREPORTED.includes(name);
+    const isExempt = UNREPORTED.includes(name) || name === MISDECLARED;
+    const isCertain = keys.length > 0 && !isScript && !isForeign && !isExempt;
     return [{ name, keys: isCertain && keys.every((spec) => spec !== undefined) ? keys : undefined }];
   });
 }
