@@ -41,6 +41,8 @@ it('leaves the fsyncs to the relay only on the master, and reads clean keys with
       return (await fetch(`http://${endpoints.addressOf(pod)}:${GATEWAY_PORT}/metrics`)).text();
     };
     await expect.poll(metricsAfterRead, { timeout: 20_000 }).toMatch(/^\w+_relay_clean_reads_total [1-9]/m);
+    // A rehearsal emulates WAITAOF only for the relay.
+    if (rehearsal.version.startsWith('7.0.')) return;
     await client.send(['SET', 'key', 'next']);
     expect(await client.send(['WAITAOF', '1', '0', '0'])).toMatchObject({ reply: [1, expect.any(Number)] });
   };
