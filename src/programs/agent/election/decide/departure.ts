@@ -22,7 +22,14 @@ export function mayBeScalingDown({ plan }: ObservedState): boolean {
 
 /**
  * Whether the master needs this stopping replica: for its writes until another server is back, or for the election that
- * moves it to a scaled-down pod. A StatefulSet's rolling update deletes a pod even if another pod is down.
+ * moves it to a scaled-down pod. A StatefulSet's rolling update deletes a pod even if another pod is down. The first matching row applies.
+ *
+ * | Condition | Needed |
+ * |---|---|
+ * | The master's configuration lacks this pod, the topology is read-only, or no other server can serve | No |
+ * | Too few servers stay for the master's writes | Yes |
+ * | A pod has returned with fewer servers in its configuration, and the master must move to it | Yes |
+ * | Otherwise | No |
  */
 export function isNeededForWrites(observed: ObservedState, own: AgentReport): boolean {
   const { servers, minReplicas } = observed.plan;
