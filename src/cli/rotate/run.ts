@@ -17,7 +17,7 @@ import {
 } from '../revoke/steps.js';
 import { type OptionsOf, UsageError } from '../shared/command.js';
 import { confirm, contextOf, requireConfirmable } from '../shared/confirm.js';
-import { findObject, type Workload } from '../shared/kubernetes.js';
+import { agentVariableOf, findObject, type Workload } from '../shared/kubernetes.js';
 import { noSuchTopology, type Target, targetOf } from '../shared/target.js';
 import { printResult, withProgress } from '../shared/terminal.js';
 
@@ -105,6 +105,8 @@ async function loginOf({ name: topology, kubectl }: Target, requested: string | 
   const objects = await kubectl.listTopology('statefulsets,configmaps', topology);
   const servers = findObject(objects, { kind: 'StatefulSet', name: names.servers }) as Workload | undefined;
   if (!servers) throw noSuchTopology(topology);
+  if (agentVariableOf(servers, 'STANDBY') !== undefined)
+    throw new Error(`Topology '${topology}' is one of two sites, which must have the same passwords. ${ON_BOTH_SITES}`);
   const data = findObject(objects, { kind: 'ConfigMap', name: names.users })?.data as
     | Record<string, string>
     | undefined;
@@ -125,6 +127,7 @@ async function loginOf({ name: topology, kubectl }: Target, requested: string | 
   return { user: user.name, name: secret, key: user.passwordKey };
 }
 
+const ON_BOTH_SITES = 'Change the password on both. See docs/day-2.md#rotate-a-password-that-you-manage';
 const BY_HAND = 'Change it there, and run revoke --restart. See docs/day-2.md#rotate-a-password-that-you-manage';
 
 /** @throws Error unless the Secret has the password, and no other tool would undo a change */

@@ -133,3 +133,11 @@ test.concurrent.each([1, 2, 3, 4, 5, 6])(
     expect([cluster.worker.password, cluster.lockouts]).toEqual([current, 0]);
   },
 );
+
+test('a site of an active-standby pair is refused before any change', async () => {
+  const site = synth({ auth: Auth.fromSecret(), standbyOf: { server: 'west' }, allowPlainText: true });
+  const cluster = new Cluster(0);
+  cluster.reply = () => ({ items: [site.one('StatefulSet')] });
+  clusters.set('site', cluster);
+  await expect(run('cache', { context: 'site', yes: true, timeout: 5000 })).rejects.toThrow('is one of two sites');
+});
