@@ -859,12 +859,12 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-beccb08a
+      ConfigMap/application-agent-edb7a43b
       ConfigMap/application-agent-3e73ce18
       ConfigMap/application-agent-932740ce
       ConfigMap/application-auth-41ac2418
       ConfigMap/application-config-c9c19e82
-      ConfigMap/application-gateway-65df15b5
+      ConfigMap/application-gateway-ec123652
       ConfigMap/application-internal-auth-41ac2418
       Job.batch/application-auth-253e433b
       Job.batch/application-internal-auth-912d1b21
@@ -979,7 +979,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: application-f4a1373d
+        cdk8s-redis-sentinel/revision: application-ea97a2c6
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: application
@@ -1349,13 +1349,13 @@ spec:
               - configMap:
                   name: application-config-c9c19e82
               - configMap:
-                  name: application-agent-beccb08a
+                  name: application-agent-edb7a43b
               - configMap:
                   name: application-agent-3e73ce18
               - configMap:
                   name: application-agent-932740ce
               - configMap:
-                  name: application-gateway-65df15b5
+                  name: application-gateway-ec123652
         - name: internal-auth
           secret:
             defaultMode: 288

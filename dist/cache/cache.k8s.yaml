@@ -851,7 +851,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-beccb08a
+      ConfigMap/cache-agent-edb7a43b
       ConfigMap/cache-agent-3e73ce18
       ConfigMap/cache-agent-932740ce
       ConfigMap/cache-auth-41ac2418
@@ -861,7 +861,7 @@ metadata:
       ConfigMap/cache-verify-46b93213
       Job.batch/cache-auth-be684adb
       Job.batch/cache-internal-auth-ddaa3c8e
-      Job.batch/cache-verify-d72432ae
+      Job.batch/cache-verify-a873c03f
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -969,7 +969,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: cache-0261d1d6
+        cdk8s-redis-sentinel/revision: cache-8e375566
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -1266,7 +1266,7 @@ spec:
               - configMap:
                   name: cache-config-88bcf083
               - configMap:
-                  name: cache-agent-beccb08a
+                  name: cache-agent-edb7a43b
               - configMap:
                   name: cache-agent-3e73ce18
               - configMap:
@@ -1577,7 +1577,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-d72432ae
+  name: cache-verify-a873c03f
 spec:
   activeDeadlineSeconds: 1380
   backoffLimit: 0
@@ -1590,7 +1590,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-0261d1d6
+        cdk8s-redis-sentinel/verifies: cache-8e375566
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

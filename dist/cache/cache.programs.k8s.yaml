@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-agent-beccb08a
+  name: cache-agent-edb7a43b
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 01733e13, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 6d3fb878, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -158,12 +158,12 @@ data:
     return this.stored.shared}get list(){return this.shared.list}get names(){return this.stored.names}get isAhead(){let{mounted:e}=this.stored;return e!==void 0&&Gp(
     e)?.revision!==this.list.revision}get isDraining(){return this.list.defaultUser==="drained"&&Date.now()<this.shared.drainsUntil}get isDefaultOpen(){return this.
     list.defaultUser==="open"||this.isDraining}acceptedRulesOf(e){return this.shared.accepted.find(n=>n.name===e)?.rules}refresh(){let e=k(this.mountedPath),n=e!==this.
-    stored.mounted&&Gp(e);if(!n)return;let{version:r,drainsUntil:s,list:o}=this.shared,i=r>0&&o.users.length===0&&n.defaultUser==="drained";this.merge({list:n,version:Math.
-    max(r+1,Date.now()),accepted:[],drainsUntil:i?Date.now()+qp:s},e)}accept(e,n,r){this.acceptedRulesOf(e)!==n&&this.merge({...this.shared,accepted:[{name:e,rules:n,
-    version:r}]})}extendDrain(){this.merge({...this.shared,drainsUntil:Date.now()+qp})}merge(e,n=this.stored.mounted){let r=this.shared,s=e.version>r.version||e.version===
-    r.version&&e.list.revision>r.list.revision,{list:o,version:i}=s?e:r,a=[...r.accepted,...e.accepted].sort((u,p)=>p.version-u.version),d={list:o,version:i,accepted:o.
-    users.flatMap(({name:u})=>a.find(p=>p.name===u)??[]),drainsUntil:Math.max(r.drainsUntil,e.drainsUntil)},c=[...new Set([...this.names,...o.users.map(({name:u})=>u)])],
-    l=JSON.stringify({shared:d,mounted:n,names:c});l!==JSON.stringify(this.stored)&&(B(this.path,l),this.stored={shared:d,mounted:n,names:c})}};function Gp(t){try{let e=JSON.
+    stored.mounted&&Gp(e);if(!n)return;let r=Math.max(this.shared.version+1,Date.now());this.merge({...this.shared,list:n,version:r},e)}accept(e,n,r){this.acceptedRulesOf(
+    e)!==n&&this.merge({...this.shared,accepted:[{name:e,rules:n,version:r}]})}extendDrain(){this.merge({...this.shared,drainsUntil:Date.now()+qp})}merge(e,n=this.stored.
+    mounted){let r=this.shared,s=e.version>r.version||e.version===r.version&&e.list.revision>r.list.revision,{list:o,version:i}=s?e:r,d=r.version>0&&r.list.users.length===
+    0&&o.defaultUser==="drained"?Math.min(i,Date.now())+qp:0,c=[...r.accepted,...e.accepted].sort((f,m)=>m.version-f.version),l={list:o,version:i,accepted:o.users.flatMap(
+    ({name:f})=>c.find(m=>m.name===f)??[]),drainsUntil:Math.max(r.drainsUntil,e.drainsUntil,d)},u=[...new Set([...this.names,...o.users.map(({name:f})=>f)])],p=JSON.
+    stringify({shared:l,mounted:n,names:u});p!==JSON.stringify(this.stored)&&(B(this.path,p),this.stored={shared:l,mounted:n,names:u})}};function Gp(t){try{let e=JSON.
     parse(t??"");return e.users.every(({name:n,rules:r})=>/^\S+$/.test(n)&&/^.+$/.test(r))?e:void 0}catch{return}}var Jp=require("node:crypto"),Qp=require("node:fs"),Zp=require("node:path");var jR="/etc/redis-sentinel/internal-auth",V_=`${jR}/password`,$R="/etc/redis-sentinel/auth",q_=`${$R}/password`,UR="/etc/redis-sentinel/sentinel-auth",G_=`${UR}\
     /password`;var Yp="passwords",Jd="/etc/redis-sentinel/program",Y_=`${Jd}/backup.cjs`,K_=`${Jd}/mover.cjs`,X_=`${Jd}/bridge.cjs`;var wo="/data";var Kp="certificate",WR="/run/redis-sentinel-exporter",z_=`${WR}/passwords.json`,Xp="sentinel.sock";function Re(t){let e;try{e=(0,Qp.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
@@ -175,11 +175,11 @@ data:
     ${e}
     `}function zp(t){let[e="",n=""]=t.split(`
     `);return[e,n===""?void 0:n]}function je(t){return(0,Jp.createHash)("sha256").update(t).digest("hex")}function Zd({passwordsDir:t,internalPasswordFile:e}){let n=bt.
-    load(t,Re(e));if(!n)throw new Error("The internal Secret has no valid password. Run status to see why.");return n.used}var nc=[...Wp,...Fp],BR={server:"users.acl",sentinel:"sentinel-users.acl"},HR="(~* +@write)",rc="-@all +@connection -@admin -@dangerous +info +role";function Eo(t){
-    return{user:"agent",get used(){return pe(t.used,"agent")},get accepted(){return t.accepted&&pe(t.accepted,"agent")}}}var bo=class{constructor(e,n,r,s){this.settings=
-    e;this.passwords=n;this.knownUsers=r;this.userPasswords=s}settings;passwords;knownUsers;userPasswords;get lateDefaultRules(){return ec(this.settings,"server").split(
-    " ").filter(tf)}serverAuth(e){let n=this.usersOf("server").map(o=>[this.userLine("server",o),...e,...o.name==="default"?[HR]:[]].join(" ")),r=this.userPasswords.
-    find("server","default")?.file,s=(r&&Re(r).value)??(0,nf.randomBytes)(32).toString("hex");return{password:this.settings.passwordFile&&s,userLines:n}}sentinelAuth(){
+    load(t,Re(e));if(!n)throw new Error("The internal Secret has no valid password. Run status to see why.");return n.used}var nc=[...Wp,...Fp],BR={server:"users.acl",sentinel:"sentinel-users.acl"},HR="(~* +@all -@fast -@slow +@write)",rc="-@all +@connection -@admin -@dangerous +inf\
+    o +role";function Eo(t){return{user:"agent",get used(){return pe(t.used,"agent")},get accepted(){return t.accepted&&pe(t.accepted,"agent")}}}var bo=class{constructor(e,n,r,s){
+    this.settings=e;this.passwords=n;this.knownUsers=r;this.userPasswords=s}settings;passwords;knownUsers;userPasswords;get lateDefaultRules(){return ec(this.settings,
+    "server").split(" ").filter(tf)}serverAuth(e){let n=this.usersOf("server").map(o=>[this.userLine("server",o),...e,...o.name==="default"?[HR]:[]].join(" ")),r=this.
+    userPasswords.find("server","default")?.file,s=(r&&Re(r).value)??(0,nf.randomBytes)(32).toString("hex");return{password:this.settings.passwordFile&&s,userLines:n}}sentinelAuth(){
     return{userLines:this.usersOf("sentinel").map(e=>this.userLine("sentinel",e))}}afterLoadCommand(){return["ACL","SETUSER","default","clearselectors",...ec(this.settings,
     "server").match(/\(.*?\)/g)??[]]}internalUserCommands(e){return Dr(this.settings,e).flatMap(({name:n})=>ln(n)?[VR(n,this.internalHashes(n))]:[])}userCommands(e){
     let{users:n}=this.knownUsers.list;return this.usersOf(e).flatMap(({name:r,permissions:s})=>{if(ln(r)||Ro(s))return[];let o=e==="sentinel"&&n.some(i=>i.name===r)?

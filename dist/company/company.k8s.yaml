@@ -886,18 +886,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-beccb08a
+      ConfigMap/company-agent-edb7a43b
       ConfigMap/company-agent-3e73ce18
       ConfigMap/company-agent-932740ce
       ConfigMap/company-auth-41ac2418
       ConfigMap/company-config-c9c19e82
-      ConfigMap/company-gateway-65df15b5
+      ConfigMap/company-gateway-ec123652
       ConfigMap/company-internal-auth-41ac2418
       ConfigMap/company-verify-9d226176
       ConfigMap/company-verify-46b93213
       Job.batch/company-auth-cb1f8e18
       Job.batch/company-internal-auth-984bc830
-      Job.batch/company-verify-6a12b6da
+      Job.batch/company-verify-d632eb2a
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1013,7 +1013,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: company-9f2c0003
+        cdk8s-redis-sentinel/revision: company-bb518e0c
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: company
@@ -1406,13 +1406,13 @@ spec:
               - configMap:
                   name: company-config-c9c19e82
               - configMap:
-                  name: company-agent-beccb08a
+                  name: company-agent-edb7a43b
               - configMap:
                   name: company-agent-3e73ce18
               - configMap:
                   name: company-agent-932740ce
               - configMap:
-                  name: company-gateway-65df15b5
+                  name: company-gateway-ec123652
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1737,7 +1737,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-6a12b6da
+  name: company-verify-d632eb2a
 spec:
   activeDeadlineSeconds: 1380
   backoffLimit: 0
@@ -1750,7 +1750,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-9f2c0003
+        cdk8s-redis-sentinel/verifies: company-bb518e0c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

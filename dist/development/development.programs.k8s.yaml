@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-agent-beccb08a
+  name: development-agent-edb7a43b
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 01733e13, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 6d3fb878, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -158,12 +158,12 @@ data:
     return this.stored.shared}get list(){return this.shared.list}get names(){return this.stored.names}get isAhead(){let{mounted:e}=this.stored;return e!==void 0&&Gp(
     e)?.revision!==this.list.revision}get isDraining(){return this.list.defaultUser==="drained"&&Date.now()<this.shared.drainsUntil}get isDefaultOpen(){return this.
     list.defaultUser==="open"||this.isDraining}acceptedRulesOf(e){return this.shared.accepted.find(n=>n.name===e)?.rules}refresh(){let e=k(this.mountedPath),n=e!==this.
-    stored.mounted&&Gp(e);if(!n)return;let{version:r,drainsUntil:s,list:o}=this.shared,i=r>0&&o.users.length===0&&n.defaultUser==="drained";this.merge({list:n,version:Math.
-    max(r+1,Date.now()),accepted:[],drainsUntil:i?Date.now()+qp:s},e)}accept(e,n,r){this.acceptedRulesOf(e)!==n&&this.merge({...this.shared,accepted:[{name:e,rules:n,
-    version:r}]})}extendDrain(){this.merge({...this.shared,drainsUntil:Date.now()+qp})}merge(e,n=this.stored.mounted){let r=this.shared,s=e.version>r.version||e.version===
-    r.version&&e.list.revision>r.list.revision,{list:o,version:i}=s?e:r,a=[...r.accepted,...e.accepted].sort((u,p)=>p.version-u.version),d={list:o,version:i,accepted:o.
-    users.flatMap(({name:u})=>a.find(p=>p.name===u)??[]),drainsUntil:Math.max(r.drainsUntil,e.drainsUntil)},c=[...new Set([...this.names,...o.users.map(({name:u})=>u)])],
-    l=JSON.stringify({shared:d,mounted:n,names:c});l!==JSON.stringify(this.stored)&&(B(this.path,l),this.stored={shared:d,mounted:n,names:c})}};function Gp(t){try{let e=JSON.
+    stored.mounted&&Gp(e);if(!n)return;let r=Math.max(this.shared.version+1,Date.now());this.merge({...this.shared,list:n,version:r},e)}accept(e,n,r){this.acceptedRulesOf(
+    e)!==n&&this.merge({...this.shared,accepted:[{name:e,rules:n,version:r}]})}extendDrain(){this.merge({...this.shared,drainsUntil:Date.now()+qp})}merge(e,n=this.stored.
+    mounted){let r=this.shared,s=e.version>r.version||e.version===r.version&&e.list.revision>r.list.revision,{list:o,version:i}=s?e:r,d=r.version>0&&r.list.users.length===
+    0&&o.defaultUser==="drained"?Math.min(i,Date.now())+qp:0,c=[...r.accepted,...e.accepted].sort((f,m)=>m.version-f.version),l={list:o,version:i,accepted:o.users.flatMap(
+    ({name:f})=>c.find(m=>m.name===f)??[]),drainsUntil:Math.max(r.drainsUntil,e.drainsUntil,d)},u=[...new Set([...this.names,...o.users.map(({name:f})=>f)])],p=JSON.
+    stringify({shared:l,mounted:n,names:u});p!==JSON.stringify(this.stored)&&(B(this.path,p),this.stored={shared:l,mounted:n,names:u})}};function Gp(t){try{let e=JSON.
     parse(t??"");return e.users.every(({name:n,rules:r})=>/^\S+$/.test(n)&&/^.+$/.test(r))?e:void 0}catch{return}}var Jp=require("node:crypto"),Qp=require("node:fs"),Zp=require("node:path");var jR="/etc/redis-sentinel/internal-auth",V_=`${jR}/password`,$R="/etc/redis-sentinel/auth",q_=`${$R}/password`,UR="/etc/redis-sentinel/sentinel-auth",G_=`${UR}\
     /password`;var Yp="passwords",Jd="/etc/redis-sentinel/program",Y_=`${Jd}/backup.cjs`,K_=`${Jd}/mover.cjs`,X_=`${Jd}/bridge.cjs`;var wo="/data";var Kp="certificate",WR="/run/redis-sentinel-exporter",z_=`${WR}/passwords.json`,Xp="sentinel.sock";function Re(t){let e;try{e=(0,Qp.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
@@ -175,11 +175,11 @@ data:
     ${e}
     `}function zp(t){let[e="",n=""]=t.split(`
     `);return[e,n===""?void 0:n]}function je(t){return(0,Jp.createHash)("sha256").update(t).digest("hex")}function Zd({passwordsDir:t,internalPasswordFile:e}){let n=bt.
-    load(t,Re(e));if(!n)throw new Error("The internal Secret has no valid password. Run status to see why.");return n.used}var nc=[...Wp,...Fp],BR={server:"users.acl",sentinel:"sentinel-users.acl"},HR="(~* +@write)",rc="-@all +@connection -@admin -@dangerous +info +role";function Eo(t){
-    return{user:"agent",get used(){return pe(t.used,"agent")},get accepted(){return t.accepted&&pe(t.accepted,"agent")}}}var bo=class{constructor(e,n,r,s){this.settings=
-    e;this.passwords=n;this.knownUsers=r;this.userPasswords=s}settings;passwords;knownUsers;userPasswords;get lateDefaultRules(){return ec(this.settings,"server").split(
-    " ").filter(tf)}serverAuth(e){let n=this.usersOf("server").map(o=>[this.userLine("server",o),...e,...o.name==="default"?[HR]:[]].join(" ")),r=this.userPasswords.
-    find("server","default")?.file,s=(r&&Re(r).value)??(0,nf.randomBytes)(32).toString("hex");return{password:this.settings.passwordFile&&s,userLines:n}}sentinelAuth(){
+    load(t,Re(e));if(!n)throw new Error("The internal Secret has no valid password. Run status to see why.");return n.used}var nc=[...Wp,...Fp],BR={server:"users.acl",sentinel:"sentinel-users.acl"},HR="(~* +@all -@fast -@slow +@write)",rc="-@all +@connection -@admin -@dangerous +inf\
+    o +role";function Eo(t){return{user:"agent",get used(){return pe(t.used,"agent")},get accepted(){return t.accepted&&pe(t.accepted,"agent")}}}var bo=class{constructor(e,n,r,s){
+    this.settings=e;this.passwords=n;this.knownUsers=r;this.userPasswords=s}settings;passwords;knownUsers;userPasswords;get lateDefaultRules(){return ec(this.settings,
+    "server").split(" ").filter(tf)}serverAuth(e){let n=this.usersOf("server").map(o=>[this.userLine("server",o),...e,...o.name==="default"?[HR]:[]].join(" ")),r=this.
+    userPasswords.find("server","default")?.file,s=(r&&Re(r).value)??(0,nf.randomBytes)(32).toString("hex");return{password:this.settings.passwordFile&&s,userLines:n}}sentinelAuth(){
     return{userLines:this.usersOf("sentinel").map(e=>this.userLine("sentinel",e))}}afterLoadCommand(){return["ACL","SETUSER","default","clearselectors",...ec(this.settings,
     "server").match(/\(.*?\)/g)??[]]}internalUserCommands(e){return Dr(this.settings,e).flatMap(({name:n})=>ln(n)?[VR(n,this.internalHashes(n))]:[])}userCommands(e){
     let{users:n}=this.knownUsers.list;return this.usersOf(e).flatMap(({name:r,permissions:s})=>{if(ln(r)||Ro(s))return[];let o=e==="sentinel"&&n.some(i=>i.name===r)?
@@ -2454,7 +2454,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-gateway-65df15b5
+  name: development-gateway-ec123652
 data:
   gateway.cjs: |
     "use strict";var z=require("node:path"),zs=require("node:stream/consumers");var Nt=26381;var Pt=6380,Q=6381;var Bt=8385;var Ft="relay.json",Dt="term",J="relay.term",Ht="redis.sock",Wt="/drain",$t="/clients",Ut="/heartbeat";var Vt=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"],jt="/revoke",qt="/denials";var Kt=require("node:path"),Yt="appendonlydir",Z="appendonly.aof.manifest",ni=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function Gt(i){if(!i.endsWith(
@@ -2494,8 +2494,8 @@ data:
      TYPE ${i}${n} ${s}`,...o.map(([a,d,c=""])=>`${i}${n}${c}${vi(a)} ${d}`)]).join(`
     `)}
     `}function vi(i){let e=Object.entries(i).map(([t,n])=>`${t}="${bi(n)}"`);return e.length===0?"":`{${e.join(",")}}`}function bi(i){return i.replace(/\\/g,"\\\\").replace(
-    /"/g,'\\"').replace(/\n/g,"\\n")}var On=require("node:path");var Ri="/etc/redis-sentinel/internal-auth",da=`${Ri}/password`,Si="/etc/redis-sentinel/auth",ca=`${Si}/password`,Ei="/etc/redis-sentinel/sentinel-auth",la=`${Ei}\
-    /password`;var nt="/etc/redis-sentinel/program",ua=`${nt}/backup.cjs`,pa=`${nt}/mover.cjs`,fa=`${nt}/bridge.cjs`;var fn="certificate",Ai="/run/redis-sentinel-exporter",ha=`${Ai}/passwords.json`,hn="sentinel.sock";var st=require("node:fs"),it=require("node:path");var re={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function ki(i){let e;return()=>{let t=(0,st.readFileSync)((0,it.join)(i,fn),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,st.readFileSync)((0,it.join)(i,t,
+    /"/g,'\\"').replace(/\n/g,"\\n")}var On=require("node:path");var Ri="/etc/redis-sentinel/internal-auth",ca=`${Ri}/password`,Si="/etc/redis-sentinel/auth",la=`${Si}/password`,Ei="/etc/redis-sentinel/sentinel-auth",ua=`${Ei}\
+    /password`;var nt="/etc/redis-sentinel/program",pa=`${nt}/backup.cjs`,fa=`${nt}/mover.cjs`,ha=`${nt}/bridge.cjs`;var fn="certificate",Ai="/run/redis-sentinel-exporter",ma=`${Ai}/passwords.json`,hn="sentinel.sock";var st=require("node:fs"),it=require("node:path");var re={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function ki(i){let e;return()=>{let t=(0,st.readFileSync)((0,it.join)(i,fn),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,st.readFileSync)((0,it.join)(i,t,
     s),"utf8");return e={folder:t,files:{cert:n(re.cert),key:n(re.key),ca:n(re.ca)}},e.files}}function oe(i,e){return{certificate:ki(e),requiresClientCertificate:i.
     clients==="required",acceptsPlainText:i.transition!==void 0}}var _n=require("node:events"),le=require("node:net");var mn=require("node:tls"),C=class{constructor(e,t,n){this.options=e;this.handshakeTimeoutMs=t;this.onSecure=n}options;handshakeTimeoutMs;onSecure;current;accept(e){
     let t=this.options.certificate();this.current?.certificate!==t&&(this.current={certificate:t,server:this.serverFor(t)}),this.current.server.emit("connection",e)}serverFor(e){
@@ -2569,7 +2569,7 @@ data:
     N_EMPTY_AFTER",1e3),whenAbandonedAfter:L("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:i=>i,read:i=>i.number("MIN_REPLICAS",0,99)},maxLag:L(
     "MAX_LAG",1e3),isDurable:ue("HOLDS_REPLIES"),syncsWrites:ue("SYNCS_WRITES"),detectNodeLoss:ue("DETECT_NODE_LOSS"),switchOverOnSlowDisk:ue("SWITCH_OVER_ON_SLOW_D\
     ISK"),grace:L("GRACE",1e3,1)};function L(i,e,t=0){return{variable:i,write:n=>n/e,read:n=>n.number(i,t,864e5/e)*e}}function ue(i){return{variable:i,write:e=>e?"y\
-    es":"no",read:e=>e.oneOf(i,["yes","no"])==="yes"}}function zi(i,e){return{variable:i,write:t=>t,read:t=>t.oneOf(i,e)}}var $a=Object.keys(Xi);var lt=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Pn(i,e){let t=new ut(i),n=e(t);if(t.problems.
+    es":"no",read:e=>e.oneOf(i,["yes","no"])==="yes"}}function zi(i,e){return{variable:i,write:t=>t,read:t=>t.oneOf(i,e)}}var Ua=Object.keys(Xi);var lt=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Pn(i,e){let t=new ut(i),n=e(t);if(t.problems.
     length>0)throw new lt(t.problems);return n}var ut=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="\
     a single non-empty line"){return this.checked(e,s=>t.test(s),n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){
     let s=r=>/^\d{1,9}$/.test(r)&&Number(r)>=t&&Number(r)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){
@@ -2620,30 +2620,30 @@ data:
     ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))pt(t,e);this.settleReady(e),this.settleClosed(e)}}};async function pe(i,e,t=1e3,n){
     let s=Math.min(i.connectTimeoutMs??t,t),r=v.open({...i,connectTimeoutMs:s},{limits:n}),o=await r.send(e,t);return r.close(),o}function ir(i){return i.every(e=>typeof e==
     "string")}function pt(i,e){let{settle:t,timer:n}=i;i.settle=void 0,i.timer=void 0,n?.stop(),t?.(e)}function rr(i){return typeof i!="object"||i===null||S(i)?{kind:"\
-    reply",reply:i}:{kind:$n(i.error),message:i.error}}var jn="redis-sentinel:",od=`${jn}agent:mark`,qn=`${jn}agent:confirm`;var D=["SPUBLISH",qn,""],he=["CLIENT","SETNAME","relay-confirm"],or=2,ar=40,fe=class{constructor(e,t){this.endpoint=e;this.usesNagle=t}endpoint;usesNagle;connection;isBusy=!1;request(e){
+    reply",reply:i}:{kind:$n(i.error),message:i.error}}var jn="redis-sentinel:",ad=`${jn}agent:mark`,qn=`${jn}agent:confirm`;var D=["SPUBLISH",qn,""],he=["CLIENT","SETNAME","relay-confirm"],or=2,ar=40,fe=class{constructor(e,t){this.endpoint=e;this.usesNagle=t}endpoint;usesNagle;connection;isBusy=!1;request(e){
     this.usesNagle||this.send(e,D,["WAIT","1",String(50)])}during(e,t){if(!this.usesNagle)return;let n=performance.now()+ar,s=setInterval(()=>performance.now()<n?this.
     send(e,D):r(),or),r=()=>clearInterval(s);t.then(r)}close(){this.connection?.close()}send(e,...t){this.isBusy||((!this.connection||this.connection.state==="close\
-    d")&&(this.connection=v.open(this.endpoint(e),{setup:[he]})),this.isBusy=!0,Promise.all(t.map(n=>this.connection?.send(n))).then(()=>{this.isBusy=!1}))}};var dr=["dump","xpending"],cr=/^(json|bf|cf|cms|topk|tdigest)\./,lr=["RO","access"];function Kn(i){return I(i).flatMap(e=>{let[t,,n,,,,,,s]=I(e),r=String(t).toLowerCase(),
-    o=I(n);if(!o.includes("readonly")||o.includes("blocking"))return[];let a=I(s).map(ur),d=/^(eval|fcall)/.test(r),c=o.includes("module")&&!cr.test(r),l=a.length>0&&
-    !d&&!c&&!dr.includes(r);return[{name:r,keys:l&&a.every(p=>p!==void 0)?a:void 0}]})}function Yn(i,e){let t=[];for(let{first:n,step:s,last:r,countAt:o}of e){let a=r<
-    0?i.count+r:r,d=o===void 0?a:n+(Number(i.text(o))-1)*s;for(let c=n;c<=d&&c<i.count;c+=s)t.push(i.text(c))}return t}function ur(i){let e=H(i),t=I(e.flags).map(String),
-    [n,s]=[H(e.begin_search),H(e.find_keys)];if(!t.includes("RO")||!t.every(m=>lr.includes(m)))return;let r=Number(H(n.spec).index),{lastkey:o,keystep:a,limit:d,keynumidx:c,
-    firstkey:l}=H(s.spec),[p,f]=[Number(a),Number(o)];if(!(n.type!=="index"||!(r>=1&&p>=1))){if(s.type==="keynum")return{first:r+Number(l),step:p,last:0,countAt:r+Number(
-    c)};if(!(s.type!=="range"||d!==0))return{first:r,step:p,last:f<0?f:r+f,countAt:void 0}}}function I(i){return i!==void 0&&S(i)?i:[]}function H(i){let e=I(i);return Object.
-    fromEntries(e.flatMap((t,n)=>n%2===0?[[t,e[n+1]]]:[]))}var pr=500,fr=1e4;function Gn(i,e){let t=!1,n=async()=>{if(t)return;let s=await Promise.try(()=>pe(i(),["COMMAND"],fr)).catch(()=>{});s?.kind==="reply"?e.learn(
-    Kn(s.reply)):setTimeout(n,pr).unref()};return n(),()=>{t=!0}}var hr=2**20,mr=[["HELLO","3","SETNAME","relay-keys"],["CLIENT","NO-EVICT","ON"],["CLIENT","TRACKING","ON","BCAST"],["CLIENT","GETREDIR"]],yr=["LATENCY","HISTOG\
+    d")&&(this.connection=v.open(this.endpoint(e),{setup:[he]})),this.isBusy=!0,Promise.all(t.map(n=>this.connection?.send(n))).then(()=>{this.isBusy=!1}))}};var dr=["dump","xpending"],cr=/^(json|bf|cf|cms|topk|tdigest)\./,lr="json.mget",ur=["RO","access"];function Kn(i){return I(i).flatMap(e=>{let[t,,n,,,,,,s]=I(e),
+    r=String(t).toLowerCase(),o=I(n);if(!o.includes("readonly")||o.includes("blocking"))return[];let a=I(s).map(pr),d=/^(eval|fcall)/.test(r),c=o.includes("module")&&
+    !cr.test(r),l=dr.includes(r)||r===lr,p=a.length>0&&!d&&!c&&!l;return[{name:r,keys:p&&a.every(f=>f!==void 0)?a:void 0}]})}function Yn(i,e){let t=[];for(let{first:n,
+    step:s,last:r,countAt:o}of e){let a=r<0?i.count+r:r,d=o===void 0?a:n+(Number(i.text(o))-1)*s;for(let c=n;c<=d&&c<i.count;c+=s)t.push(i.text(c))}return t}function pr(i){
+    let e=H(i),t=I(e.flags).map(String),[n,s]=[H(e.begin_search),H(e.find_keys)];if(!t.includes("RO")||!t.every(m=>ur.includes(m)))return;let r=Number(H(n.spec).index),
+    {lastkey:o,keystep:a,limit:d,keynumidx:c,firstkey:l}=H(s.spec),[p,f]=[Number(a),Number(o)];if(!(n.type!=="index"||!(r>=1&&p>=1))){if(s.type==="keynum")return{first:r+
+    Number(l),step:p,last:0,countAt:r+Number(c)};if(!(s.type!=="range"||d!==0))return{first:r,step:p,last:f<0?f:r+f,countAt:void 0}}}function I(i){return i!==void 0&&
+    S(i)?i:[]}function H(i){let e=I(i);return Object.fromEntries(e.flatMap((t,n)=>n%2===0?[[t,e[n+1]]]:[]))}var fr=500,hr=1e4;function Gn(i,e){let t=!1,n=async()=>{if(t)return;let s=await Promise.try(()=>pe(i(),["COMMAND"],hr)).catch(()=>{});s?.kind==="reply"?e.learn(
+    Kn(s.reply)):setTimeout(n,fr).unref()};return n(),()=>{t=!0}}var mr=2**20,yr=[["HELLO","3","SETNAME","relay-keys"],["CLIENT","NO-EVICT","ON"],["CLIENT","TRACKING","ON","BCAST"],["CLIENT","GETREDIR"]],gr=["LATENCY","HISTOG\
     RAM","swapdb","client|getredir"];function Xn(i,e){return e?i==="redis"?2:1/0:1}var me=class{constructor(e,t,n){this.roundTrips=t;this.changed=n;let s=v.open(e,{
-    encoding:"latin1",limits:{...rt,replyBytes:hr},onPush:([,r=null])=>n(S(r)?r:void 0)});this.connection=s,Promise.all(mr.map(r=>s.send(r))).then(r=>{r.some(({kind:o})=>o!==
+    encoding:"latin1",limits:{...rt,replyBytes:mr},onPush:([,r=null])=>n(S(r)?r:void 0)});this.connection=s,Promise.all(yr.map(r=>s.send(r))).then(r=>{r.some(({kind:o})=>o!==
     "reply")&&s.close(),this.syncWaiting()})}roundTrips;changed;connection;statistics;isSyncing=!0;waiting=[];sync(e){this.waiting.push({done:e,missing:this.roundTrips}),
     this.isSyncing||this.syncWaiting()}close(){this.connection.close()}syncWaiting(){let e=this.waiting.splice(0);this.isSyncing=e.length>0,this.isSyncing&&this.connection.
-    send(yr).then(t=>{let n=t.kind==="reply"?String(t.reply):"";n!==this.statistics&&this.changed(),this.statistics=n;let s=n.includes("client|getredir");for(let r of e)
-    r.missing=s?r.missing-1:0;this.waiting.unshift(...e.filter(({missing:r})=>r>0)),this.syncWaiting();for(let{done:r,missing:o}of e)o===0&&r(s)})}};var E=require("node:fs/promises"),W=require("node:path");var gr=250,vr=1e4,br=500,Rr=1e3,Sr=["EINVAL","EBADF"],ye=class{constructor(e,t,n){this.folder=e;this.changed=t;this.failed=n}folder;changed;failed;requests=[];isRunning=!1;listing;hasFlushed=!1;hasFailed=!1;isStalled=!1;pausedUntil=-1/0;tenure=0;opened;idle=setTimeout(
-    ()=>this.isRunning||this.closeFile(),Rr).unref();get replacesServerFsync(){return this.hasFlushed&&!this.hasFailed&&!this.isStalled&&performance.now()>=this.pausedUntil}pause(e){
+    send(gr).then(t=>{let n=t.kind==="reply"?String(t.reply):"";n!==this.statistics&&this.changed(),this.statistics=n;let s=n.includes("client|getredir");for(let r of e)
+    r.missing=s?r.missing-1:0;this.waiting.unshift(...e.filter(({missing:r})=>r>0)),this.syncWaiting();for(let{done:r,missing:o}of e)o===0&&r(s)})}};var E=require("node:fs/promises"),W=require("node:path");var vr=250,br=1e4,Rr=500,Sr=1e3,Er=["EINVAL","EBADF"],ye=class{constructor(e,t,n){this.folder=e;this.changed=t;this.failed=n}folder;changed;failed;requests=[];isRunning=!1;listing;hasFlushed=!1;hasFailed=!1;isStalled=!1;pausedUntil=-1/0;tenure=0;opened;idle=setTimeout(
+    ()=>this.isRunning||this.closeFile(),Sr).unref();get replacesServerFsync(){return this.hasFlushed&&!this.hasFailed&&!this.isStalled&&performance.now()>=this.pausedUntil}pause(e){
     let t=this.replacesServerFsync;this.pausedUntil=Math.max(this.pausedUntil,performance.now()+e),t&&this.changed()}flush(e,t){this.requests.push({extent:e,done:t}),
     this.isRunning||this.run()}reset(){this.tenure++;for(let{done:e}of this.requests.splice(0))queueMicrotask(()=>e(!1,0));this.listing=void 0,this.hasFlushed=!1,this.
     hasFailed=!1,this.changed()}async run(){for(this.isRunning=!0;this.requests.length>0;){let{tenure:e}=this,t=this.requests.splice(0),n=performance.now(),s=setTimeout(
-    this.stall,gr).unref(),r=await this.flushFiles().catch(()=>{}),o=performance.now()-n;clearTimeout(s),r||(this.listing=void 0),this.isStalled&&this.pause(vr),this.
-    isStalled=!1;let a=t.map(({extent:d})=>e===this.tenure&&this.covers(r,d));a.includes(!1)&&this.pause(br),a.includes(!0)&&!this.hasFlushed&&(this.hasFlushed=!0,this.
+    this.stall,vr).unref(),r=await this.flushFiles().catch(()=>{}),o=performance.now()-n;clearTimeout(s),r||(this.listing=void 0),this.isStalled&&this.pause(br),this.
+    isStalled=!1;let a=t.map(({extent:d})=>e===this.tenure&&this.covers(r,d));a.includes(!1)&&this.pause(Rr),a.includes(!0)&&!this.hasFlushed&&(this.hasFlushed=!0,this.
     changed());for(let[d,{done:c}]of t.entries())c(a[d]===!0,o)}this.isRunning=!1,this.idle.refresh()}covers(e,t){return this.hasFailed||!e||!t?!1:t==="appended"?!0:
     t.mayBeUnlisted&&!this.hasFlushed?!1:e.increments+(t.includesBase?e.base:0)>=t.bytes}async flushFiles(){let{listing:e}=this,t=[(0,W.join)(this.folder,Z),...e?.increments.
     keys()??[]],[n,...s]=await Promise.allSettled(t.map(o=>(0,E.stat)(o))),r=ht(zn(n));return e?.manifestVersion!==r?(this.listing=await this.list(r),this.flushListed(
@@ -2651,16 +2651,16 @@ data:
     for(let[s,[r,o]]of[...t].entries()){let a=n[s];ht(a)!==o&&((this.opened?.path!==r||this.opened.inode!==a.ino)&&(this.closeFile(),this.opened={path:r,inode:a.ino,
     file:await(0,E.open)(r,"r")}),await this.opened.file.datasync().catch(this.fail),t.set(r,ht(a)))}return{base:e,increments:n.reduce((s,{size:r})=>s+r,0)}}closeFile(){
     this.opened?.file.close().catch(()=>{}),this.opened=void 0}async list(e){let{folder:t}=this,n=Gt(await(0,E.readFile)((0,W.join)(t,Z),"utf8"));if(!n)throw new Error(
-    `${Z} is malformed`);let s=await(0,E.open)(t,"r");return await s.sync().catch(r=>Sr.includes(r.code)||this.fail(r)),await s.close(),{manifestVersion:e,baseBytes:n.
+    `${Z} is malformed`);let s=await(0,E.open)(t,"r");return await s.sync().catch(r=>Er.includes(r.code)||this.fail(r)),await s.close(),{manifestVersion:e,baseBytes:n.
     base?(await(0,E.stat)((0,W.join)(t,n.base))).size:0,increments:new Map(n.increments.map(r=>[(0,W.join)(t,r),void 0]))}}stall=()=>{this.isStalled=!0,this.changed()};fail=e=>{
     this.hasFailed||this.failed(e),this.hasFailed=!0,this.changed()}};function zn(i){if(i?.status!=="fulfilled")throw i?.reason;return i.value}function ht({ino:i,size:e,
-    mtimeMs:t}){return`${i} ${e} ${t}`}var Zn=require("node:fs"),es=require("node:net"),ts=require("node:path");var Er=1e3,Qn={WAIT:["WAIT"],WAITAOF:["WAITAOF","0"]},$=["INFO","replication"],Ar=[...$,"persistence","cpu"],kr=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
-    Jn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,Tr=/^aof_current_size:(\d+).*?^aof_base_size:(\d+).*?^aof_buffer_length:(\d+)/ms,wr=new RegExp(["rd\
+    mtimeMs:t}){return`${i} ${e} ${t}`}var Zn=require("node:fs"),es=require("node:net"),ts=require("node:path");var Ar=1e3,Qn={WAIT:["WAIT"],WAITAOF:["WAITAOF","0"]},$=["INFO","replication"],kr=[...$,"persistence","cpu"],Tr=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
+    Jn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,wr=/^aof_current_size:(\d+).*?^aof_base_size:(\d+).*?^aof_buffer_length:(\d+)/ms,xr=new RegExp(["rd\
     b_changes_since_last_save:(\\d+)","rdb_last_save_time:(\\d+)","aof_enabled:1","aof_rewrite_in_progress:0","aof_rewrite_scheduled:0","aof_rewrites:(\\d+)","aof_c\
     urrent_size:(\\d+)","aof_buffer_length:(\\d+)","used_cpu_sys_children:(\\S+)","used_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),ge=class{constructor(e,t,n){
-    this.access=t;this.acks=n;this.connection=v.open(_(e,t),{setup:[["CLIENT","NO-EVICT","ON"],he]});let s=setInterval(()=>{this.connection.send(he)},Er).unref();this.
+    this.access=t;this.acks=n;this.connection=v.open(_(e,t),{setup:[["CLIENT","NO-EVICT","ON"],he]});let s=setInterval(()=>{this.connection.send(he)},Ar).unref();this.
     connection.closed.then(()=>clearInterval(s))}access;acks;connection;hasTools=!0;get isClosed(){return this.connection.state==="closed"}close(){this.connection.close()}info(e,t){
-    this.connection.send(t?Ar:$).then(n=>e(ve(n,this.access)))}publish(e){this.connection.send(D).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){let{connection:r}=this,
+    this.connection.send(t?kr:$).then(n=>e(ve(n,this.access)))}publish(e){this.connection.send(D).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){let{connection:r}=this,
     o=[String(t),String(50)],a=r.send([...Qn[e],...o]);e==="WAIT"&&s&&!this.hasTools&&r.send([...Qn.WAITAOF,...o]);let d=Promise.all([a,r.send(["WAITAOF","0","0","0"]),
     r.send($)]);this.acks.during(this.access,d),d.then(([c,l,p])=>n(c.kind==="reply"?this.resultOf(l,p):c))}resultOf(e,t){if(e.kind!=="reply")return e;let[n,s]=S(e.
     reply)?e.reply:[],r=ve(t,this.access);return"kind"in r?r:(this.hasTools=r.replicas.some(({port:o})=>o===0),{...r,fsynced:{locally:n===1,replicas:Number(s)}})}};
@@ -2671,29 +2671,29 @@ data:
     s?.close()}}function _(i,e){let{user:t,password:n,timeoutMs:s}=e??{};return{host:i,port:0,path:i,user:t,password:n,connectTimeoutMs:s}}function mt({host:i,port:e,
     ip:t=i},{user:n,password:s,tlsDir:r,timeoutMs:o}){let a={host:t,port:e,user:n,password:s,connectTimeoutMs:o};if(r===void 0)return a;let d=l=>(0,Zn.readFileSync)(
     (0,ts.join)(r,l)),c=(0,es.isIP)(i)===0?i:void 0;return{...a,tls:{servername:c,cert:d("tls.crt"),key:d("tls.key"),ca:d("ca.crt")}}}function ve(i,{aliases:e}){if(i.
-    kind!=="reply")return i;let t=String(i.reply),[,n,s="",r,o="",a,d]=kr.exec(t)??[];if(!r)return{kind:"error",message:"INFO has no replication section"};let c=Or(
-    t);return{role:n==="slave"?"replica":"master",replicationId:r,offset:Number(a),previous:{replicationId:o,offset:Number(d)-1},fileVersion:c,fileSize:_r(t,c===void 0),
-    linkUp:s.includes("master_link_status:up"),replicas:xr(s,e)}}function xr(i,e){let t=[];for(let n=Jn.exec(i);n;n=Jn.exec(i)){let[,s="",r,o="",a]=n;t.push({host:e?.[s]??
-    s,port:Number(r),state:o,offset:Number(a)})}return t}function _r(i,e){let[,t,n,s]=Tr.exec(i)??[];if(t!==void 0)return{bytes:Number(t)+Number(s),includesBase:n!==
-    "0",mayBeUnlisted:e}}function Or(i){let e=wr.exec(i);if(!e)return;let[,t,n,s,r,o,a,d]=e;return`${Number(r)+Number(o)} ${s} ${t} ${n} ${a} ${d}`}var Mr=1e3,Cr=3e3,Lr=4,be=class{constructor(e){this.endpoint=e}endpoint;connection;reconnectAt=-1/0;ask(e){let t=this.connect()?.send([J]);Promise.resolve(t).then(
+    kind!=="reply")return i;let t=String(i.reply),[,n,s="",r,o="",a,d]=Tr.exec(t)??[];if(!r)return{kind:"error",message:"INFO has no replication section"};let c=Mr(
+    t);return{role:n==="slave"?"replica":"master",replicationId:r,offset:Number(a),previous:{replicationId:o,offset:Number(d)-1},fileVersion:c,fileSize:Or(t,c===void 0),
+    linkUp:s.includes("master_link_status:up"),replicas:_r(s,e)}}function _r(i,e){let t=[];for(let n=Jn.exec(i);n;n=Jn.exec(i)){let[,s="",r,o="",a]=n;t.push({host:e?.[s]??
+    s,port:Number(r),state:o,offset:Number(a)})}return t}function Or(i,e){let[,t,n,s]=wr.exec(i)??[];if(t!==void 0)return{bytes:Number(t)+Number(s),includesBase:n!==
+    "0",mayBeUnlisted:e}}function Mr(i){let e=xr.exec(i);if(!e)return;let[,t,n,s,r,o,a,d]=e;return`${Number(r)+Number(o)} ${s} ${t} ${n} ${a} ${d}`}var Cr=1e3,Lr=3e3,Ir=4,be=class{constructor(e){this.endpoint=e}endpoint;connection;reconnectAt=-1/0;ask(e){let t=this.connect()?.send([J]);Promise.resolve(t).then(
     n=>e(n?.kind==="reply"?String(n.reply):void 0))}close(){this.connection?.close()}connect(){if(this.connection&&this.connection.state!=="closed")return this.connection;
-    if(!(performance.now()<this.reconnectAt)){this.reconnectAt=performance.now()+Mr;try{return this.connection=v.open(this.endpoint(),{maxPending:Lr,idleTimeoutMs:Cr}),
+    if(!(performance.now()<this.reconnectAt)){this.reconnectAt=performance.now()+Cr;try{return this.connection=v.open(this.endpoint(),{maxPending:Ir,idleTimeoutMs:Lr}),
     this.connection}catch{return}}}};var os=require("node:events"),as=require("node:net");var U=require("node:events"),N=require("node:net"),yt=require("node:tls");function Re(i){return i instanceof yt.TLSSocket?-1:Reflect.get(i,"_handle").fd}function is(i){
     return i instanceof yt.TLSSocket?Reflect.get(i,"_parent"):i}function gt(i,e){let t={handle:Reflect.get(i,"_handle"),onread:e,allowHalfOpen:!0};return Reflect.set(
     i,"_handle",null),new N.Socket(t).once("close",()=>i.destroy())}async function rs(i){let e=(0,N.createServer)({pauseOnConnect:!0}).listen(0,i);await(0,U.once)(e,
-    "listening");let t=(0,N.connect)(e.address().port,i).end("?"),[[n]]=await Promise.all([(0,U.once)(e,"connection"),(0,U.once)(t,"finish")]);try{await Ir(n)}catch(s){
-    throw new Error(`The relay cannot run on Node.js ${process.version}: ${s.message}. Use the default Node.js image.`)}finally{t.destroy(),e.close()}}async function Ir(i){
+    "listening");let t=(0,N.connect)(e.address().port,i).end("?"),[[n]]=await Promise.all([(0,U.once)(e,"connection"),(0,U.once)(t,"finish")]);try{await Nr(n)}catch(s){
+    throw new Error(`The relay cannot run on Node.js ${process.version}: ${s.message}. Use the default Node.js image.`)}finally{t.destroy(),e.close()}}async function Nr(i){
     let e=Buffer.alloc(1),t=gt(i,{buffer:e,callback:()=>!0});if(t.pending)throw new Error("a connection cannot be moved to another socket");if(!(Re(t)>=0))throw new Error(
-    "a connection has no file descriptor");if(await(0,U.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var Nr=6e4,ds=1e4,Pr=500,Br=22;async function cs(i,{host:e,maxConnections:t,tls:n},s){let r=n&&new C(n,ds,c=>s(()=>c)),o=c=>{try{r?.accept(c)}catch{c.destroy()}},
-    d=(0,as.createServer)({...{pauseOnConnect:!0,allowHalfOpen:!0,noDelay:!0},keepAlive:!0,keepAliveInitialDelay:Nr},c=>{c.on("error",()=>{}),n?n.acceptsPlainText?Fr(
-    c,l=>l===Br?o(c):s(()=>c)):o(c):s(l=>gt(c,l))});return d.maxConnections=t+Pr,await(0,os.once)(d.listen({host:e,port:i,backlog:d.maxConnections}),"listening"),d.
-    on("error",()=>{})}function Fr(i,e){let t=setTimeout(()=>i.destroy(),ds).unref();i.once("readable",()=>{clearTimeout(t);let n=i.read();if(n===null)return void i.
-    destroy();i.unshift(n),e(n[0])})}var j=require("node:fs");var V=Buffer.allocUnsafeSlow(64*1024),Ee=2048,Dr=V.subarray(0,Ee),Hr=1024*1024,Wr=1/8,$r=512,Ur=16*1024,Se=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
-    return Math.min(Hr,Math.floor((this.limit-this.used)*Wr))}},O=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;this.socket=t({buffer:()=>s?V:Dr,callback:(r,o)=>(n.
+    "a connection has no file descriptor");if(await(0,U.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var Pr=6e4,ds=1e4,Br=500,Fr=22;async function cs(i,{host:e,maxConnections:t,tls:n},s){let r=n&&new C(n,ds,c=>s(()=>c)),o=c=>{try{r?.accept(c)}catch{c.destroy()}},
+    d=(0,as.createServer)({...{pauseOnConnect:!0,allowHalfOpen:!0,noDelay:!0},keepAlive:!0,keepAliveInitialDelay:Pr},c=>{c.on("error",()=>{}),n?n.acceptsPlainText?Dr(
+    c,l=>l===Fr?o(c):s(()=>c)):o(c):s(l=>gt(c,l))});return d.maxConnections=t+Br,await(0,os.once)(d.listen({host:e,port:i,backlog:d.maxConnections}),"listening"),d.
+    on("error",()=>{})}function Dr(i,e){let t=setTimeout(()=>i.destroy(),ds).unref();i.once("readable",()=>{clearTimeout(t);let n=i.read();if(n===null)return void i.
+    destroy();i.unshift(n),e(n[0])})}var j=require("node:fs");var V=Buffer.allocUnsafeSlow(64*1024),Ee=2048,Hr=V.subarray(0,Ee),Wr=1024*1024,$r=1/8,Ur=512,Vr=16*1024,Se=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
+    return Math.min(Wr,Math.floor((this.limit-this.used)*$r))}},O=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;this.socket=t({buffer:()=>s?V:Hr,callback:(r,o)=>(n.
     data(V,r<o.length?r:r+this.readMore(r)),!0)}),this.socket.on("data",r=>n.data(r,r.length)).on("error",()=>{}),this.socket.resume(),this.surviveFailedWrites()}budget;handlers;socket;queued=0;isBroken=!1;descriptor;isPaused=!1;get isBlocked(){
-    return this.queued>Ur}pause(e){e!==this.isPaused&&(this.isPaused=e,e?this.socket.pause():this.socket.resume())}write(e){let{socket:t}=this;if(!t.writable||this.
+    return this.queued>Vr}pause(e){e!==this.isPaused&&(this.isPaused=e,e?this.socket.pause():this.socket.resume())}write(e){let{socket:t}=this;if(!t.writable||this.
     isBroken)return;this.descriptor??=Re(t);let n=0;if(this.descriptor>=0&&this.queued===0)try{n=typeof e=="string"?(0,j.writeSync)(this.descriptor,e,null,"latin1"):
-    (0,j.writeSync)(this.descriptor,e)}catch(r){this.isBroken=r.code!=="EAGAIN"}if(n===e.length||this.isBroken)return;let s=e.length+$r;this.queued+=s,this.budget.used+=
+    (0,j.writeSync)(this.descriptor,e)}catch(r){this.isBroken=r.code!=="EAGAIN"}if(n===e.length||this.isBroken)return;let s=e.length+Ur;this.queued+=s,this.budget.used+=
     s,t.write(typeof e=="string"?e.slice(n):e.toString("latin1",n),"latin1",()=>{this.queued-=s,this.budget.used-=s,this.handlers.drained()})}reset(){this.queued>0&&
     !this.socket.destroyed&&is(this.socket).resetAndDestroy(),this.socket.destroy()}surviveFailedWrites(){let{socket:e}=this,{_write:t,_writev:n}=e,s=(r,o)=>{if(this.
     isBroken)return o();r(a=>{a&&(this.isBroken=!0),o()})};e._write=(r,o,a)=>s(d=>t.call(e,r,o,d),a),e._writev=(r,o)=>s(a=>n?.call(e,r,a),o)}readMore(e){let t=Math.
@@ -2734,22 +2734,22 @@ data:
     n.lacksReplicas(),t.heldMs>=3e4&&e.peers.haveMajority(s,"away","down")&&n.giveUp("unconfirmed","most servers have been down for 30000 ms")}}};function M(i){return i.reduce((e,{length:t})=>e+t+64,0)}var _e=class{generations=[];bytes=0;add(e,t){let n=e?M(e):1/0;if(!e||this.bytes+n>2097152){this.generations=
     [{ticket:t,keys:void 0,bytes:0}],this.bytes=0;return}this.generations.at(-1)?.ticket!==t&&this.generations.push({ticket:t,keys:new Set,bytes:0});let s=this.generations.
     at(-1);if(s.keys){for(let r of e)s.keys.add(r);s.bytes+=n,this.bytes+=n}}confirm(e){let{generations:t}=this;for(;t[0]&&t[0].ticket<=e;)this.bytes-=t.shift().bytes}includeAny(e){
-    for(let{keys:t}of this.generations)for(let n of e)if(t?.has(n)??!0)return!0;return!1}};var bs=100,Vr=250,jr=10,Rs=1e3,qr=1e4,Kr=2e3,Yr=2,Gr=2**20,Oe=class{constructor(e,t){this.host=e;this.nextTicket=t}host;nextTicket;watch;retryAt=-1/0;isScheduled=!1;changesSinceRead=0;check(e,t,n){
-    this.changesSinceRead=0;let s=this.watch??this.start(t);return!s||s.uncheckedBytes>Gr||s.changed.includeAny(e)?!1:(s.uncheckedBytes+=M(e),s.unchecked.push({keys:e,
+    for(let{keys:t}of this.generations)for(let n of e)if(t?.has(n)??!0)return!0;return!1}};var bs=100,jr=250,qr=10,Rs=1e3,Kr=1e4,Yr=2e3,Gr=2,Xr=2**20,Oe=class{constructor(e,t){this.host=e;this.nextTicket=t}host;nextTicket;watch;retryAt=-1/0;isScheduled=!1;changesSinceRead=0;check(e,t,n){
+    this.changesSinceRead=0;let s=this.watch??this.start(t);return!s||s.uncheckedBytes>Xr||s.changed.includeAny(e)?!1:(s.uncheckedBytes+=M(e),s.unchecked.push({keys:e,
     done:n})===1&&this.schedule(),!0)}confirmed(e){this.watch?.changed.confirm(e)}stop(){let{watch:e}=this;if(e){this.watch=void 0;for(let t of[e.keys,...e.witnesses])
     t.close();for(let{done:t}of[...[...e.checks].flatMap(({reads:n})=>n),...e.unchecked])t("hold")}}start(e){let{host:t}=this,n=t.now();if(n<this.retryAt||!t.reportsKeysInOrder)
     return;this.retryAt=n+Rs;let s=t.term();if(s===void 0)return;let r=new _e;return this.watch={term:s,required:e.required,keys:t.watchKeys(e,o=>{r.add(o,this.nextTicket()),
     this.changesSinceRead+=o?.length??0}),witnesses:e.peers.map(o=>t.connectWitness(o)),changed:r,checks:new Set,unchecked:[],uncheckedBytes:0,witnessedAt:-1/0,usedAt:n},
     this.tick(this.watch),this.watch}schedule(){this.isScheduled||(this.isScheduled=!0,this.host.defer(()=>{this.isScheduled=!1;let{watch:e}=this;e&&e.unchecked.length>
-    0&&e.checks.size<Yr&&this.run(e)}))}run(e){let{host:t}=this,n={reads:e.unchecked.splice(0),since:t.now()},s={isReported:!1,isOwnTerm:!1,isWitnessed:!1,isWitnessedRecently:!1},
+    0&&e.checks.size<Gr&&this.run(e)}))}run(e){let{host:t}=this,n={reads:e.unchecked.splice(0),since:t.now()},s={isReported:!1,isOwnTerm:!1,isWitnessed:!1,isWitnessedRecently:!1},
     r=()=>t.now()-e.witnessedAt<t.maxStaleMs,o=!1,a=()=>{o=!0,this.askPeers(e,c=>{s.isWitnessed=c,d(c)})},d=c=>{this.watch===e&&(s.isWitnessedRecently=!o&&r(),c?s.isReported&&
     (s.isWitnessed||s.isWitnessedRecently)?this.finish(e,n,s):o||a():this.fail())};e.usedAt=n.since,e.uncheckedBytes=0,e.checks.add(n),r()||a(),e.keys.sync(c=>{s.isReported=
     c,s.isOwnTerm=t.term()===e.term,d(c&&s.isOwnTerm)})}askPeers(e,t,n=e.required){let{witnesses:s,term:r,required:o}=e,a=this.host.now(),d=[],c=[...s],l=!1,p=()=>{
     if(!l&&this.watch===e)for(let m of c.splice(0))f(m)},f=m=>m.ask(b=>{l||(d.push(b),b===r&&s.unshift(...s.splice(s.indexOf(m),1)),l=ps(d,r,o),l&&(e.witnessedAt=Math.
-    max(e.witnessedAt,a)),l||d.length===s.length?t(l):b!==r&&p())});for(let m of c.splice(0,n))f(m);c.length>0&&this.host.after(jr,p)}finish(e,t,n){let s=0;e.checks.
+    max(e.witnessedAt,a)),l||d.length===s.length?t(l):b!==r&&p())});for(let m of c.splice(0,n))f(m);c.length>0&&this.host.after(qr,p)}finish(e,t,n){let s=0;e.checks.
     delete(t);for(let{keys:r,done:o}of t.reads){let a=us(n,e.changed.includeAny(r));a==="clean-read"&&s++,o(a)}this.host.report.readClean(s),e.unchecked.length>0&&this.
     schedule()}fail(){this.retryAt=this.host.now()+Rs,this.stop()}tick(e){let{host:t}=this;t.after(Math.min(bs,t.maxStaleMs/2||bs),()=>{if(this.watch!==e)return;let[
-    n]=e.checks;n&&t.now()-n.since>=Vr?this.fail():t.now()-e.usedAt>=qr||this.changesSinceRead>Kr?this.stop():(this.askPeers(e,()=>{},1/0),this.tick(e))})}};var Xr=10,zr=2,Qr=.8,Ss="the server's role or replication ID has changed",Me=class{constructor(e,t,n,s){this.host=e;this.batches=t;this.groups=n;this.events=s}host;batches;groups;events;view;access={
+    n]=e.checks;n&&t.now()-n.since>=jr?this.fail():t.now()-e.usedAt>=Kr||this.changesSinceRead>Yr?this.stop():(this.askPeers(e,()=>{},1/0),this.tick(e))})}};var zr=10,Qr=2,Jr=.8,Ss="the server's role or replication ID has changed",Me=class{constructor(e,t,n,s){this.host=e;this.batches=t;this.groups=n;this.events=s}host;batches;groups;events;view;access={
     peers:[],required:1/0,timeoutMs:0};lacksReplicas=!1;seenTicket=0;step={is:"idle"};link;spareLink;nextMarker;confirmed;writesInARow=0;get isIdle(){return this.step.
     is==="idle"}get isConnected(){return this.link?.isClosed===!1}get isEstablished(){return this.confirmed!==void 0&&this.isConnected}proceed(){this.isIdle?this.batches.
     isEmpty||this.confirm():this.markAhead()}stop(){this.step={is:"stopped"},this.link?.close(),this.spareLink?.close()}confirm(){let{view:e,nextMarker:t,spareLink:n}=this;
@@ -2763,24 +2763,24 @@ data:
     o)};return e.info(o=>{this.step.is!=="stopped"&&("kind"in o?r(o):Es(t,o)?(this.seenTicket=Math.max(this.seenTicket,s.batch.ticket),s.offset=o.offset,s.fileVersion=
     o.fileVersion,s.batch.offset??=o.offset,s.extent=o.fileSize,this.needsFsync(s)&&this.flush(s,this.host.now()-n)):this.events.ended("role-changed",Ss))},!0),e.publish(
     o=>{s.isPublished=!o,o?r(o):this.batches.hasOpenReplies&&this.events.schedule()}),s}flush(e,t){e.flush="running",e.batch.replies.length>0&&this.groups.close(),this.
-    host.file.flush(e.extent,(n,s)=>{e.flush=n?"done":"failed",this.groups.observeMarker(Math.max(t,s)),this.isWaitingFor(e)&&(e.afterFlush?e.afterFlush():s>=Qr&&this.
+    host.file.flush(e.extent,(n,s)=>{e.flush=n?"done":"failed",this.groups.observeMarker(Math.max(t,s)),this.isWaitingFor(e)&&(e.afterFlush?e.afterFlush():s>=Jr&&this.
     host.requestAcks(this.access))})}afterFlush(e,{fsynced:t},n){e.flush==="failed"&&e.extent!=="appended"&&t?.locally&&(e.extent="appended",e.flush=void 0),e.flush===
     void 0&&this.flush(e,0),e.flush==="running"?e.afterFlush=n:this.pause()}waitForMajority(e,t){let{access:n}=this,s={is:"waiting",marker:t},r=a=>{let d=this.needsFsync(
     t),c=fs(a,n,{offset:t.offset,needsFsync:d,isFlushed:t.flush==="done"});c.verdict==="confirmed"?(this.writesInARow=d?this.writesInARow+1:0,this.confirmed={fileVersion:t.
-    fileVersion},this.release(t.batch.ticket,a)):c.needs==="flush"?this.afterFlush(t,a,()=>r(a)):(this.lacksReplicas=Jr(a,n)<n.required,o(c.needs,c.replicas))},o=(a,d)=>{
-    let c=t.offset===1/0?this.writesInARow>=zr:this.needsFsync(t);e.wait(a,d,this.during(s,r),c)};this.step=s,o("WAIT",n.required),this.markAhead()}needsFsync({fileVersion:e}){
+    fileVersion},this.release(t.batch.ticket,a)):c.needs==="flush"?this.afterFlush(t,a,()=>r(a)):(this.lacksReplicas=Zr(a,n)<n.required,o(c.needs,c.replicas))},o=(a,d)=>{
+    let c=t.offset===1/0?this.writesInARow>=Qr:this.needsFsync(t);e.wait(a,d,this.during(s,r),c)};this.step=s,o("WAIT",n.required),this.markAhead()}needsFsync({fileVersion:e}){
     return hs(this.confirmed?.fileVersion,e)}isWaitingFor(e){return this.step.is==="waiting"&&this.step.marker===e}during(e,t){return n=>{this.step===e&&("kind"in n?
     this.retryOrFail(n):!this.view||Es(this.view,n)?t(n):this.events.ended("role-changed",Ss))}}release(e,t){this.lacksReplicas=!1,this.events.release(e,t),this.becomeIdle()}retryOrFail(e){
     let{view:t,events:n}=this;if(e.kind==="busy"||e.kind==="silent")t&&n.busy();else if(e.kind==="refused"&&!e.isNotListening&&t?.role==="master")n.disconnected(e.message);else{
-    n.failed(Un(e));return}this.pause()}pause(){let e={is:"pausing"};this.step=e,this.host.after(Xr,()=>this.step===e&&this.becomeIdle())}becomeIdle(){this.step.is!==
-    "stopped"&&(this.step={is:"idle"}),this.events.schedule()}};function Jr({replicas:i},{peers:e}){return i.filter(({host:t,state:n})=>n==="online"&&e.includes(t)).
+    n.failed(Un(e));return}this.pause()}pause(){let e={is:"pausing"};this.step=e,this.host.after(zr,()=>this.step===e&&this.becomeIdle())}becomeIdle(){this.step.is!==
+    "stopped"&&(this.step={is:"idle"}),this.events.schedule()}};function Zr({replicas:i},{peers:e}){return i.filter(({host:t,state:n})=>n==="online"&&e.includes(t)).
     length}function Es(i,e){return i.role===e.role&&i.replicationId===e.replicationId}var Ce=class{constructor(e){this.host=e}host;asked=new Set;states=new Map;ask(e,t,n){let{states:s}=this;for(let r of e)this.asked.has(r)||(this.asked.add(r),this.
-    host.askPeer(r,o=>{this.asked.delete(r),s.set(r,Zr(o,t)),typeof o=="object"&&o.role==="master"&&o.replicationId!==t.replicationId&&n(r,o)}))}reset(){(this.states.
-    size>0||this.asked.size>0)&&(this.states=new Map)}haveMajority(e,...t){return 2*e.filter(s=>t.includes(this.states.get(s)??"here")).length>e.length+1}};function Zr(i,{
+    host.askPeer(r,o=>{this.asked.delete(r),s.set(r,eo(o,t)),typeof o=="object"&&o.role==="master"&&o.replicationId!==t.replicationId&&n(r,o)}))}reset(){(this.states.
+    size>0||this.asked.size>0)&&(this.states=new Map)}haveMajority(e,...t){return 2*e.filter(s=>t.includes(this.states.get(s)??"here")).length>e.length+1}};function eo(i,{
     replicationId:e}){return i==="down"?"down":typeof i=="string"||i.linkUp&&i.replicationId!==e?"away":"here"}var Le=class{constructor(e,t,n,s){this.host=e;this.events=s;this.confirmer=new Me(e,t,n,s),this.reads=new Oe(e,()=>t.nextTicket),this.peers=new Ce(e)}host;events;sessions=new Map;confirmer;reads;peers;awaitsReply=!1;get isMaster(){
     return this.confirmer.view?.role==="master"}isVerified(e){return(this.sessions.get(e)??1/0)<=this.confirmer.seenTicket}findNewMaster(){let{view:e,access:t}=this.
-    confirmer;e&&this.peers.ask(t.peers,e,(n,s)=>this.events.replaced(this,n,s))}end(){this.reads.stop(),this.confirmer.stop(),this.host.file.reset()}};var As="NOREPLICAS Not enough good replicas to confirm a reply.",eo="READONLY You can't write against a read only replica. This port serves only the master's cl\
-    ients.",to="MASTERDOWN This server is not the master, and is not connected to one.",Ie=class{constructor(e){this.host=e;this.batches=new Ae(e,()=>{this.schedule(),
+    confirmer;e&&this.peers.ask(t.peers,e,(n,s)=>this.events.replaced(this,n,s))}end(){this.reads.stop(),this.confirmer.stop(),this.host.file.reset()}};var As="NOREPLICAS Not enough good replicas to confirm a reply.",to="READONLY You can't write against a read only replica. This port serves only the master's cl\
+    ients.",no="MASTERDOWN This server is not the master, and is not connected to one.",Ie=class{constructor(e){this.host=e;this.batches=new Ae(e,()=>{this.schedule(),
     this.stalls.start()}),this.groups=new Te(e),this.stalls=new xe(e,this.batches,()=>this.tenure,{lacksReplicas:()=>this.refuseReads(),giveUp:(t,n)=>this.fail(t,n)}),
     this.drains=new ke(e,()=>this.tenure.sessions.keys()),this.tenure=this.newTenure()}host;batches;groups;stalls;drains;tenure;orphans;isScheduled=!1;get waitedMs(){
     return this.batches.waitedMs}prepare(){this.tenure.confirmer.isConnected||this.batches.collect()}accept(e){this.admitsAtOnce?this.admit(e,this.batches.nextTicket):
@@ -2797,32 +2797,32 @@ data:
     n.peers.reset(),n.reads.confirmed(e),t.role==="master"?(this.host.report.confirmed(o/1e3),this.releaseOrphans(t)):r.resume(),s.isOpen||s.released(q(a).size);for(let{
     replies:d,clients:c,ticket:l}of a){for(let{release:p}of d)p(l);for(let p of c)this.admit(p,l);d.length>0&&r.isRunning&&this.batches.collect()}this.admitsAtOnce&&
     this.admitWaiting()}releaseOrphans(e){this.orphans?.release(e),this.orphans=void 0}admit(e,t){if(e.port==="master"&&!this.tenure.isMaster){this.refuse([e],"not-\
-    master","a client connected to the master-only port, but this server is a replica",eo);return}let n=e.admit();n&&(this.tenure.sessions.set(n,t),this.drains.isSuspended&&
+    master","a client connected to the master-only port, but this server is a replica",to);return}let n=e.admit();n&&(this.tenure.sessions.set(n,t),this.drains.isSuspended&&
     n.suspend(!0),n.start())}admitWaiting(){for(let e of this.batches.takeClients())this.admit(e,this.batches.nextTicket)}refuse(e,t,n,s){for(let r of e)r.refuse(s);
     this.host.report.closed(t,e.length,n)}refuseReads(){this.batches.dropReplies(e=>e.refuseReads(As)),this.admitWaiting()}fail(e,t){this.endTenure(e,t),this.refuse(
-    this.batches.takeClients(),e,t,e==="unconfirmed"?As:to),this.batches.clear()}endTenure(e,t){let{tenure:n,host:s}=this,r=d=>s.report.closed(e,d.filter(c=>c.close()).
+    this.batches.takeClients(),e,t,e==="unconfirmed"?As:no),this.batches.clear()}endTenure(e,t){let{tenure:n,host:s}=this,r=d=>s.report.closed(e,d.filter(c=>c.close()).
     length,t);n.end(),this.tenure=this.newTenure();let o=this.batches.takeReplies(),a=new we(n,e==="unconfirmed"?[]:o,r);r([...n.sessions.keys()].filter(d=>!a.sessions.
     has(d))),n.sessions.clear(),this.groups.startGroup(),this.tenure.awaitsReply=!1,this.schedule(),a.sessions.size!==0&&(this.orphans?.close(),this.orphans=a,a.search(
-    s,()=>this.batches.collect()))}};var no=1e3,Ne=class{constructor(e){this.log=e}log;latency=new ie([25e-5,5e-4,.001,.0025,.005,.01,.025,.1,.5,2.5]);closedCounts=new Map;loggedAt=new Map;cleanReads=0;readClean(e){
+    s,()=>this.batches.collect()))}};var so=1e3,Ne=class{constructor(e){this.log=e}log;latency=new ie([25e-5,5e-4,.001,.0025,.005,.01,.025,.1,.5,2.5]);closedCounts=new Map;loggedAt=new Map;cleanReads=0;readClean(e){
     this.cleanReads+=e}confirmed(e){this.latency.observe(e)}closed(e,t,n){if(t===0)return;this.closedCounts.set(e,(this.closedCounts.get(e)??0)+t);let s=performance.
-    now();s-(this.loggedAt.get(e)??-1/0)<no||(this.loggedAt.set(e,s),this.log({event:"connections-closed",reason:e,message:`Closed client connections (${t}): ${n}.`}))}get refused(){
+    now();s-(this.loggedAt.get(e)??-1/0)<so||(this.loggedAt.set(e,s),this.log({event:"connections-closed",reason:e,message:`Closed client connections (${t}): ${n}.`}))}get refused(){
     return this.closedCounts.get("connection-limit")??0}get metrics(){return[this.latency.family("relay_confirmation_seconds","Time that replies waited for the repl\
     icas to confirm them (the longest wait in each batch)."),w("relay_clean_reads_total","Replies to reads that waited for no fsync.",this.cleanReads),w("relay_clos\
     ed_connections_total","Client connections that the relay closed, by reason.",Vt.map(e=>[{reason:e},this.closedCounts.get(e)??0]))]}};var ws={lookup:[],read:["echo time"],update:["set setex psetex setnx mset msetnx del unlink incr decr incrby decrby append setbit pfadd publish","expire pexpire\
      expireat pexpireat persist hset hsetnx hmset hdel hincrby","lpush rpush ltrim lrem sadd srem zadd zrem zincrby xadd xack"],pop:["lpop rpop lmpop blpop brpop bl\
     mpop spop zpopmin zpopmax zmpop bzpopmin bzpopmax bzmpop"],wait:["wait waitaof"],watch:["watch unwatch"],tracking:[],opaque:["subscribe psubscribe ssubscribe un\
-    subscribe punsubscribe sunsubscribe reset debug"],other:[]},so={control:["ping quit command config acl slowlog latency replicaof slaveof failover","bgsave bgrew\
+    subscribe punsubscribe sunsubscribe reset debug"],other:[]},io={control:["ping quit command config acl slowlog latency replicaof slaveof failover","bgsave bgrew\
     riteaof lastsave"],login:["auth hello select"],stateful:["readonly readwrite asking client"],discovery:["info role"],multi:["multi"],exec:["exec"],discard:["dis\
-    card"],term:[J],feed:["replconf psync sync monitor"]},ks="__sentinel__:hello",io=/^(setinfo|getname|id|info|list|kill|pause|unpause|unblock|no-evict|help)$/i,ro={
+    card"],term:[J],feed:["replconf psync sync monitor"]},ks="__sentinel__:hello",ro=/^(setinfo|getname|id|info|list|kill|pause|unpause|unblock|no-evict|help)$/i,oo={
     set:i=>{for(let e=3;e<i.count;e++)if(/^get/i.test(i.text(e)))return"other"},publish:i=>i.text(1)===ks?"control":void 0,subscribe:i=>i.count===2&&i.text(1)===ks?
     "feed":void 0,function:i=>/^(kill|stats)$/i.test(i.text(1))?"control":void 0,script:i=>/^debug$/i.test(i.text(1))?"opaque":/^kill$/i.test(i.text(1))?"control":void 0,
-    client:i=>{let e=i.text(1);return/^setname$/i.test(e)?"login":/^reply$/i.test(e)?"opaque":/^tracking$/i.test(e)?"tracking":io.test(e)?"control":void 0}},Ts=()=>({
-    next:[],kind:"other",byArguments:void 0,keys:void 0}),oo=i=>i>=65&&i<=90?i+32:i,Pe=class{names=Ts();constructor(){for(let[e,t]of Object.entries({...ws,...so}))for(let n of t.
-    flatMap(s=>s.split(" ")))this.add(n).kind=e;for(let[e,t]of Object.entries(ro))this.add(e).byArguments=t}learn(e){for(let{name:t,keys:n}of e){let s=this.add(t);s.
+    client:i=>{let e=i.text(1);return/^setname$/i.test(e)?"login":/^reply$/i.test(e)?"opaque":/^tracking$/i.test(e)?"tracking":ro.test(e)?"control":void 0}},Ts=()=>({
+    next:[],kind:"other",byArguments:void 0,keys:void 0}),ao=i=>i>=65&&i<=90?i+32:i,Pe=class{names=Ts();constructor(){for(let[e,t]of Object.entries({...ws,...io}))for(let n of t.
+    flatMap(s=>s.split(" ")))this.add(n).kind=e;for(let[e,t]of Object.entries(oo))this.add(e).byArguments=t}learn(e){for(let{name:t,keys:n}of e){let s=this.add(t);s.
     kind==="other"&&(s.kind=n?"lookup":"read",s.keys=n)}}kindOf(e){let t=this.find(e);return t?t.byArguments?.(e)??t.kind:"other"}keysOf(e){let t=this.find(e)?.keys;
     return t&&Yn(e,t)}add(e){let t=this.names;for(let n of Buffer.from(e))t=t.next[n]??=Ts();return t}find({bytes:e,bounds:t}){let n=this.names;for(let s=t[0];n&&s<
-    t[1];s++)n=n.next[oo(e[s])];return n}};function xs(i){return i in ws}function Be(i){return i==="lookup"||i==="read"}function Fe(i){return i==="control"||i==="st\
-    ateful"||i==="watch"||i==="tracking"||i==="multi"}function K(i){return Be(i)||i==="update"||i==="pop"||i==="other"}var ao=/^-(NOPERM|WRONGPASS) /;var De=class{latest=new Map;review(e,t){let n=e.startsWith("-")?ao.exec(e)?.[1]:void 0;if(n===void 0)return;let{host:s}=t,r=n==="NOPERM"?t.credentials?.[0]??"de\
+    t[1];s++)n=n.next[ao(e[s])];return n}};function xs(i){return i in ws}function Be(i){return i==="lookup"||i==="read"}function Fe(i){return i==="control"||i==="st\
+    ateful"||i==="watch"||i==="tracking"||i==="multi"}function K(i){return Be(i)||i==="update"||i==="pop"||i==="other"}var co=/^-(NOPERM|WRONGPASS) /;var De=class{latest=new Map;review(e,t){let n=e.startsWith("-")?co.exec(e)?.[1]:void 0;if(n===void 0)return;let{host:s}=t,r=n==="NOPERM"?t.credentials?.[0]??"de\
     fault":void 0,o=`${s} ${r}`;this.latest.delete(o),this.latest.set(o,{host:s,user:r,at:performance.now()}),this.latest.size>64&&this.latest.delete(this.latest.keys().
     next().value)}list(){return[...this.latest.values()].map(({at:e,...t})=>({...t,ageSeconds:(performance.now()-e)/1e3}))}};var _s=require("node:crypto");function Os(i,e){let t=([n,s=""])=>e.some(({name:r,hash:o})=>r===n&&o===(0,_s.createHash)("sha256").update(s,"latin1").digest("hex"));
     for(let n of i){let{credentials:s}=n;(s?t(s):n.hasLoggedIn)&&n.close()}}var Y=Number.MAX_SAFE_INTEGER,Ms=640,He=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];released=0;get isEmpty(){return this.
@@ -2831,22 +2831,22 @@ data:
     r.ticket<=this.released;r=t[++n])s+=r.bytes;n!==0&&(n===1?t.shift():t.splice(0,n),this.charge(-s.length-n*Ms),this.client.write(s))}refuseReads(e){let{entries:t}=this;
     if(t.some(({ticket:n,reads:s})=>n!==0&&s===0))return!1;this.clear();for(let{bytes:n,ticket:s,reads:r}of t)this.client.write(s===0?n:bt(e,r));return!0}clear(){this.
     charge(-this.bytes),this.entries=[]}charge(e){this.bytes+=e,this.budget.used+=e}};function bt(i,e=1){return`-${i}\r
-    `.repeat(e)}var[Cs,co,Ls,Rt,lo,uo]=[42,36,13,10,32,48],po=9,fo=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,T=-1,P=-2;function G(i){return`*${i.length}\r
+    `.repeat(e)}var[Cs,lo,Ls,Rt,uo,po]=[42,36,13,10,32,48],fo=9,ho=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,T=-1,P=-2;function G(i){return`*${i.length}\r
     ${i.map(e=>`$${e.length}\r
     ${e}\r
     `).join("")}`}var We=class{bytes=Buffer.alloc(0);count=0;isInline=!1;minSize=0;bounds=[];header=0;scan(e,t){if(this.bytes=e,this.count=0,this.minSize=e.length-t+
     1,this.isInline=e[t]!==Cs,this.isInline)return this.scanInline(t);let n=this.scanHeader(t,Cs),s=this.header;if(n>=0&&s===0)return P;for(;n>=0&&this.count<s&&(n=
-    this.scanHeader(n,co),!(n<0));){let r=n+this.header;if(r+2>e.length)return this.minSize=r+2-t,T;if(e[r]!==Ls||e[r+1]!==Rt)return P;this.add(n,r),n=r+2}return n}text(e){
+    this.scanHeader(n,lo),!(n<0));){let r=n+this.header;if(r+2>e.length)return this.minSize=r+2-t,T;if(e[r]!==Ls||e[r+1]!==Rt)return P;this.add(n,r),n=r+2}return n}text(e){
     return e<this.count?this.bytes.toString("latin1",this.bounds[2*e],this.bounds[2*e+1]):""}texts(){return Array.from({length:this.count},(e,t)=>this.text(t))}add(e,t){
     this.bounds[2*this.count]=e,this.bounds[2*this.count+++1]=t}scanHeader(e,t){let{bytes:n}=this;if(e===n.length)return T;if(n[e]!==t)return P;let s=e+1,r=0;for(;s<
-    n.length&&n[s]!==Ls;s++){let o=n[s]-uo,a=r===0&&s>e+1;if(o<0||o>9||a||s-e>po)return P;r=10*r+o}return this.header=r,s+2>n.length?T:s>e+1&&n[s+1]===Rt?s+2:P}scanInline(e){
-    let{bytes:t}=this,n=t.indexOf(Rt,e);if(n<0)return T;if(!fo.test(t.toString("latin1",e,n+1)))return P;for(let s=e,r=e;r<=n;r++)t[r]>lo||(r>s&&this.add(s,r),s=r+1);
-    return n+1}};var[ho,mo,Is]=[10,45,48],[St,Ns,Ps,yo,Bs]=[1,2,3,4,5],Fs=new Uint8Array(256).fill(St);for(let[i,e]of Object.entries({"$=!":Ns,"*~>":Ps,"%":yo,"|":Bs}))for(let t of Buffer.
+    n.length&&n[s]!==Ls;s++){let o=n[s]-po,a=r===0&&s>e+1;if(o<0||o>9||a||s-e>fo)return P;r=10*r+o}return this.header=r,s+2>n.length?T:s>e+1&&n[s+1]===Rt?s+2:P}scanInline(e){
+    let{bytes:t}=this,n=t.indexOf(Rt,e);if(n<0)return T;if(!ho.test(t.toString("latin1",e,n+1)))return P;for(let s=e,r=e;r<=n;r++)t[r]>uo||(r>s&&this.add(s,r),s=r+1);
+    return n+1}};var[mo,yo,Is]=[10,45,48],[St,Ns,Ps,go,Bs]=[1,2,3,4,5],Fs=new Uint8Array(256).fill(St);for(let[i,e]of Object.entries({"$=!":Ns,"*~>":Ps,"%":go,"|":Bs}))for(let t of Buffer.
     from(i))Fs[t]=e;function Et(i,e){if(!i.startsWith("*"))return i;let t=Buffer.from(i,"latin1"),n=new A,s=i.indexOf(`
     `)+1,r=i.slice(0,s);for(let o=0;s<t.length;o++){let a=n.next(t,s,t.length);if(a<0)return i;r+=e(i.slice(s,a),o),s=a}return r}var A=class{missing=0;payload=0;shape=0;length=0;isNull=!1;get isAtBoundary(){
     return this.missing===0&&this.payload===0}next(e,t,n){for(let s=t;s<n;){if(this.payload>0){let r=Math.min(this.payload,n-s);this.payload-=r,s+=r}else{if(this.shape===
     0&&this.startLine(e[s++]),s=this.readLine(e,s,n),s++===n)break;this.endLine()}if(this.isAtBoundary)return s}return-1}startLine(e){this.missing||=1,this.shape=Fs[e],
-    this.length=0,this.isNull=!1}readLine(e,t,n){let s=t;for(;s<n&&e[s]!==ho;s++){let r=e[s];r===mo?this.isNull=!0:r>=Is&&this.shape!==St&&(this.length=10*this.length+
+    this.length=0,this.isNull=!1}readLine(e,t,n){let s=t;for(;s<n&&e[s]!==mo;s++){let r=e[s];r===yo?this.isNull=!0:r>=Is&&this.shape!==St&&(this.length=10*this.length+
     r-Is)}return s}endLine(){let{shape:e,length:t}=this;this.shape=0,e!==Bs&&this.missing--,!(e===St||this.isNull)&&(e===Ns?this.payload=t+2:this.missing+=e===Ps?t:
     2*t)}};function At(i){return/^([$=]\d+\r\n(txt:)?# \w+\r\n|\*3\r\n\$6\r\nmaster\r\n:|\*5\r\n\$5\r\nslave\r\n)/.test(i)}function Ds(i,{master:e,member:t},n){let s=(d,c)=>`${d}${c.
     length}\r
@@ -2858,13 +2858,13 @@ data:
     ${a}${a}:)${t}(?=\r)`),`$1${e}`).replace(new RegExp(`(\\*3\r
     ${a})\\$\\d+\r
     ${e}\r
-    `,"g"),(d,c)=>c+s("$",`${n}`))}var Hs="aUTH";var go=/^(sentinel|agent)(:|$)/,$e=class{credentials=[];protocol="2";database="0";isUnique=!1;cached;get userAndPassword(){return this.credentials?.length===2?this.
-    credentials:void 0}get isMember(){return go.test(this.credentials?.[0]??"")}get setup(){let{credentials:e,protocol:t,database:n}=this;if(this.cached||this.isUnique||
+    `,"g"),(d,c)=>c+s("$",`${n}`))}var Hs="aUTH";var vo=/^(sentinel|agent)(:|$)/,$e=class{credentials=[];protocol="2";database="0";isUnique=!1;cached;get userAndPassword(){return this.credentials?.length===2?this.
+    credentials:void 0}get isMember(){return vo.test(this.credentials?.[0]??"")}get setup(){let{credentials:e,protocol:t,database:n}=this;if(this.cached||this.isUnique||
     !e)return this.cached;let s=[...e.length>0?[[Hs,...e]]:[],["HELLO",t,"SETNAME","relay-shared"],...n==="0"?[]:[["SELECT",n]]];return this.cached={commands:s.map(
     G).join(""),count:s.length},this.cached}update([e="",...t],n){let s=e.toLowerCase();this.cached=void 0,n&&s==="hello"&&(this.credentials=void 0),!n&&(s==="auth"?
     this.credentials=t.length===1?["default",...t]:t:s==="select"?this.database=t[0]:s==="hello"&&this.hello(t))}makeUnique(){this.isUnique=!0,this.cached=void 0}hello([
-    e=this.protocol,...t]){for(this.protocol=e;t.length>0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[vo,Ue,bo,Ro,So,kt]=[43,45,49,57,42,62],Eo=[...Buffer.from("$*~")],Ao=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
-    Vs=512,Tt=192,Ws=16,$s=8192,ko=2**20;function wt(i){return i.charCodeAt(0)===Ue&&i.length<Vs&&Ao.test(i)}var Ve=class{constructor(e,t){this.deliver=e;this.budget=
+    e=this.protocol,...t]){for(this.protocol=e;t.length>0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[bo,Ue,Ro,So,Eo,kt]=[43,45,49,57,42,62],Ao=[...Buffer.from("$*~")],ko=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
+    Vs=512,Tt=192,Ws=16,$s=8192,To=2**20;function wt(i){return i.charCodeAt(0)===Ue&&i.length<Vs&&ko.test(i)}var Ve=class{constructor(e,t){this.deliver=e;this.budget=
     t}deliver;budget;login=new $e;isTracking=!0;hasSucceeded=!1;hasElements=!1;afterValue;runs=[];runBytes=0;openRun;transaction;unmatched;scanner=new A;run;mayHaveData=!0;keys;editor;unedited="";partStart=0;partHasData=!1;partReads=0;partKeys;addedKeys;get awaitsReply(){
     return this.runs.length>0}get isInsideValue(){return!this.scanner.isAtBoundary}get isIdle(){return this.isTracking&&!this.awaitsReply&&!this.transaction&&!this.
     isInsideValue}get mayQueue(){let e=this.runs.findLast(({kind:t})=>t==="multi"||t==="exec"||t==="discard");return e?e.kind==="multi":this.transaction!==void 0}get hasRoom(){
@@ -2879,47 +2879,47 @@ data:
     this.isTracking=!1,this.runs.length=0,this.charge(-this.runBytes),this.setUnedited("")}addRun(e){this.runs.push(e),this.charge(e.bytes)}charge(e){this.runBytes+=
     e,this.budget.used+=e}startValue(e,t){let{runs:n,transaction:s}=this;e===kt&&Us(n[0]?.args)&&this.distrustRuns();let r=e===kt?void 0:n[0];if(this.run=r,this.mayHaveData=
     !0,this.keys=r?.keys,this.editor=r?.edit,e===kt)return;if(this.hasSucceeded||=e!==Ue,!r){this.isTracking=!1,this.unmatched&&(this.editor=this.editByForm);return}
-    let o=t!==void 0&&t>=bo&&t<=Ro;if(r.edit||(this.hasElements=o&&Eo.includes(e)),this.mayHaveData=r.kind==="login"?n.length>1||!this.isTracking:!Fe(r.kind),r.kind===
-    "exec"&&s&&e===So){this.keys=o?s.keys:void 0;let{edits:a}=s;a.size>0&&(this.editor=d=>Et(d,(c,l)=>a.get(l)?.(c)??c))}this.observe(r,e===Ue)}observe(e,t){let{kind:n,
+    let o=t!==void 0&&t>=Ro&&t<=So;if(r.edit||(this.hasElements=o&&Ao.includes(e)),this.mayHaveData=r.kind==="login"?n.length>1||!this.isTracking:!Fe(r.kind),r.kind===
+    "exec"&&s&&e===Eo){this.keys=o?s.keys:void 0;let{edits:a}=s;a.size>0&&(this.editor=d=>Et(d,(c,l)=>a.get(l)?.(c)??c))}this.observe(r,e===Ue)}observe(e,t){let{kind:n,
     args:s=[]}=e,{transaction:r,login:o}=this;n==="login"&&!r?o.update(s,t):!t&&(n==="login"||n==="stateful"||n==="tracking")&&o.makeUnique(),n==="exec"||n==="disca\
     rd"&&!t?this.transaction=void 0:r?this.queue(r,e,t):n==="multi"&&!t&&(this.transaction={length:0,keys:[],edits:new Map})}queue(e,{kind:t,count:n,keys:s,edit:r},o){
     if(o||!s)e.keys=void 0;else if(n===1&&e.keys){let a=e.keys.concat(s);e.keys=M(a)<=$s?a:void 0}o||(t==="discovery"&&r&&e.edits.size<Ws&&e.edits.set(e.length,r),e.
     length++)}distrustRuns(){this.isTracking=!1;for(let e of this.runs)Object.assign(e,{kind:"other",keys:void 0})}addReply({kind:e},t,n,s){let r=t[n],o=s-n<Vs,a=r===
-    Ue&&o&&wt(t.toString("latin1",n,s)),d=r===vo&&this.transaction&&t.toString("latin1",n,s)===`+QUEUED\r
+    Ue&&o&&wt(t.toString("latin1",n,s)),d=r===bo&&this.transaction&&t.toString("latin1",n,s)===`+QUEUED\r
     `;!a&&!d&&this.addData(),this.partReads+=Be(e)&&!this.transaction?1:-1/0}addPart(){this.addData(),this.partReads=-1/0}addData(){let{keys:e}=this;this.mayHaveData&&
     (!this.partHasData||!e?this.partKeys=e:e!==this.addedKeys&&(this.partKeys=this.partKeys?.concat(e)),this.addedKeys=e,this.partHasData=!0)}deliverPart(e,t){let{partStart:n,
     partHasData:s,partReads:r,partKeys:o}=this;this.partHasData=!1,this.partReads=0,this.partKeys=this.addedKeys=void 0,t>n&&this.deliver(e.toString("latin1",n,t),s,
-    Math.max(r,0),o)}edit(e,t,n,s){this.deliverPart(t,n),this.partStart=s;let r=this.unedited+t.toString("latin1",n,s),{isInsideValue:o}=this,a=o&&r.length<=ko;if(this.
+    Math.max(r,0),o)}edit(e,t,n,s){this.deliverPart(t,n),this.partStart=s;let r=this.unedited+t.toString("latin1",n,s),{isInsideValue:o}=this,a=o&&r.length<=To;if(this.
     setUnedited(a?r:""),a)return;this.editor=void 0;let d=o?r:e(r);d!==""&&this.deliver(d,!0,0)}setUnedited(e){this.budget.used+=e.length-this.unedited.length,this.
     unedited=e}editByForm=e=>{let t=n=>{let{unmatched:s}=this;return!s||!At(n)?n:(--s.count===0&&(this.unmatched=void 0),s.edit(n))};return At(e)?t(e):Et(e,t)}};function Us(i){
-    return i?.some(e=>/^auth$/i.test(e))??!1}var js=require("node:net");var _t=1024,To=64*1024,wo=15*1024,xo=32,_o=8,Oo=45,je=class{constructor(e,t,n=64){this.path=e;this.budget=t;this.minDemand=n}path;budget;minDemand;commands=0;groups={
+    return i?.some(e=>/^auth$/i.test(e))??!1}var js=require("node:net");var _t=1024,wo=64*1024,xo=15*1024,_o=32,Oo=8,Mo=45,je=class{constructor(e,t,n=64){this.path=e;this.budget=t;this.minDemand=n}path;budget;minDemand;commands=0;groups={
     lookup:new Map,update:new Map};count=0;send(e,t,n,s){let r=this.groups[n].get(t.commands);r||(r={connections:[],demand:0,lastSharer:void 0,isDenied:!1},this.groups[n].
     set(t.commands,r));for(let o of r.connections)if(o.send(e,s))return this.commands++,"sent";return r.isDenied?"denied":(r.lastSharer!==e&&++r.demand>=this.minDemand&&
     this.open(r,t),r.lastSharer=e,"busy")}tick(){for(let e of Object.values(this.groups))for(let[t,n]of e){for(let s of n.connections)s.closeIfIdle();n.demand=0,n.connections.
-    length===0&&e.delete(t)}}open(e,t){let{connections:n}=e;if(e.demand=0,this.count>=xo||n.length>=_o||n.some(({isReady:r})=>!r))return;let s=new xt(this.path,this.
+    length===0&&e.delete(t)}}open(e,t){let{connections:n}=e;if(e.demand=0,this.count>=_o||n.length>=Oo||n.some(({isReady:r})=>!r))return;let s=new xt(this.path,this.
     budget,t,r=>{this.count--,e.connections=e.connections.filter(o=>o!==s),e.isDenied||=r,e.demand=-1/0});this.count++,n.push(s)}},xt=class{constructor(e,t,n,s){this.
     budget=t;this.setupReplies=n.count;let r={data:(o,a)=>this.receive(o,a),drained:()=>{}};this.wire=new O(t,o=>(0,js.connect)({path:e,onread:o}),r,!0),this.wire.socket.
     once("connect",()=>this.wire.write(n.commands)),this.wire.socket.once("close",()=>{s(this.isDenied);for(let o of this.sharers.splice(0))o.sharedReply(void 0)})}budget;wire;scanner=new A;setupReplies;isDenied=!1;wasUsed=!0;unsent="";sharers=[];sizes=[];unansweredBytes=0;reply="";get isReady(){
-    return this.setupReplies===0&&this.wire.socket.writable}send(e,t){return!this.isReady||this.unansweredBytes+t.length>wo?!1:(this.wasUsed=!0,this.sharers.push(e),
+    return this.setupReplies===0&&this.wire.socket.writable}send(e,t){return!this.isReady||this.unansweredBytes+t.length>xo?!1:(this.wasUsed=!0,this.sharers.push(e),
     this.sizes.push(t.length),this.unansweredBytes+=t.length,this.unsent===""&&setImmediate(this.flush),this.unsent+=t,!0)}closeIfIdle(){!this.wasUsed&&this.sharers.
     length===0&&this.wire.socket.destroy(),this.wasUsed=!1}flush=()=>{this.wire.write(this.unsent),this.unsent=""};receive(e,t){let{scanner:n,sharers:s}=this;for(let r=0;r<
-    t&&!this.wire.socket.destroyed;){let o=r,a=n.isAtBoundary,d=n.next(e,o,t);r=d<0?t:d,this.setupReplies>0?a&&e[o]===Oo?this.failSetup(e.toString("latin1",o,r)):d>=
+    t&&!this.wire.socket.destroyed;){let o=r,a=n.isAtBoundary,d=n.next(e,o,t);r=d<0?t:d,this.setupReplies>0?a&&e[o]===Mo?this.failSetup(e.toString("latin1",o,r)):d>=
     0&&this.setupReplies--:s.length===0?this.wire.socket.destroy():(this.collect(e,o,r),d>=0&&this.finishReply())}}failSetup(e){this.isDenied=/^-(WRONGPASS|NOAUTH|NOPERM) /.
-    test(e),this.wire.socket.destroy()}collect(e,t,n){let{reply:s}=this,r=Math.max(_t*2,Math.min(To,this.budget.allowance)),o=s!==void 0&&s.length+n-t<=r;this.reply=
-    o?s+e.toString("latin1",t,n):void 0}finishReply(){let{reply:e}=this;this.reply="",this.unansweredBytes-=this.sizes.shift(),this.sharers.shift()?.sharedReply(e)}};var Mo=16,Co=1e3,Lo=4096,Io=128,No=G(["ROLE"]),Po=/^\*3\r\n\$6\r\nmaster\r\n:(\d+)\r\n/,h=new We,qe=class{constructor(e,t){this.session=e;this.services=t;this.replies=
+    test(e),this.wire.socket.destroy()}collect(e,t,n){let{reply:s}=this,r=Math.max(_t*2,Math.min(wo,this.budget.allowance)),o=s!==void 0&&s.length+n-t<=r;this.reply=
+    o?s+e.toString("latin1",t,n):void 0}finishReply(){let{reply:e}=this;this.reply="",this.unansweredBytes-=this.sizes.shift(),this.sharers.shift()?.sharedReply(e)}};var Co=16,Lo=1e3,Io=4096,No=128,Po=G(["ROLE"]),Bo=/^\*3\r\n\$6\r\nmaster\r\n:(\d+)\r\n/,h=new We,qe=class{constructor(e,t){this.session=e;this.services=t;this.replies=
     new Ve(e.deliver,t.budget)}session;services;replies;sharedRequest;sharedKeys;ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;endsWithPop=!1;isRoleDenied=!1;get isWaiting(){
     return this.sharedRequest!==void 0||this.counting instanceof AbortController}cancel(){this.counting instanceof AbortController&&this.counting.abort()}tick(){this.
-    ownCommands||=1}route(e,t){if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Mo),0;let n=typeof this.counting=="number"?this.sendCountedWait(e,
+    ownCommands||=1}route(e,t){if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Co),0;let n=typeof this.counting=="number"?this.sendCountedWait(e,
     this.counting):this.replyWithTerms(e),s=n;for(;s<e.length;)if(this.largeRequest)s=this.skipLargeRequest(this.largeRequest,e,s);else{let r=h.scan(e,s),o=this.forwardableKind(
     r,t);if(!o)break;if(s===0&&r===e.length&&this.share(o,e))return r;this.expect(o),r>=0?s=r:h.isInline&&r!==T?s=e.indexOf(`
     `,s)+1:this.largeRequest=new A}return s>n&&this.sendOwn(s-n===e.length?e:e.subarray(n,s)),s}sharedReply(e){if(this.replies.isInsideValue){this.replies.afterValue=
-    ()=>this.sharedReply(e);return}let{session:t,sharedKeys:n}=this,s=this.sharedRequest;this.sharedRequest=void 0,(!e||e.length>Lo)&&(this.ownCommands=Co),e?t.deliver(
+    ()=>this.sharedReply(e);return}let{session:t,sharedKeys:n}=this,s=this.sharedRequest;this.sharedRequest=void 0,(!e||e.length>Io)&&(this.ownCommands=Lo),e?t.deliver(
     e,!wt(e),n?1:0,n):n?(this.replies.expectLookup(n),t.send(s)):t.abort(),t.resume()}sendOwn(e){let{session:t,replies:n}=this,s=this.endsWithPop&&!this.isRoleDenied&&
-    n.hasRoom&&!n.mayQueue;this.endsWithPop=!1,s&&n.expect("discovery",void 0,this.takeOffset),t.send(s?e.toString("latin1")+No:e)}takeOffset=e=>{let t=Po.exec(e)?.[1];
+    n.hasRoom&&!n.mayQueue;this.endsWithPop=!1,s&&n.expect("discovery",void 0,this.takeOffset),t.send(s?e.toString("latin1")+Po:e)}takeOffset=e=>{let t=Bo.exec(e)?.[1];
     return t!==void 0&&this.replies.hasElements&&this.session.noteWrite(Number(t)),this.isRoleDenied||=e.startsWith("-NOPERM"),""};replyWithTerms(e){let{session:t,replies:n}=this;
-    if(t.isAdmitted||t.isBlocked||!n.isIdle||!n.hasSucceeded)return 0;let s=0;for(let r=h.scan(e,0);r>=0&&r<=Io&&this.services.commands.kindOf(h)==="term";r=h.scan(
+    if(t.isAdmitted||t.isBlocked||!n.isIdle||!n.hasSucceeded)return 0;let s=0;for(let r=h.scan(e,0);r>=0&&r<=No&&this.services.commands.kindOf(h)==="term";r=h.scan(
     e,s))s=r,t.deliver(`+${this.services.term()??""}\r
-    `,!1,0);return s}forwardableKind(e,t){if(e===T&&h.minSize<=t)return;let{commands:n}=this.services,s=e>=0?n.kindOf(h):Bo(n,e);if(this.session.isAdmitted)return s===
+    `,!1,0);return s}forwardableKind(e,t){if(e===T&&h.minSize<=t)return;let{commands:n}=this.services,s=e>=0?n.kindOf(h):Fo(n,e);if(this.session.isAdmitted)return s===
     "wait"&&this.startsCounting()?void 0:s;if(!xs(s))return s;this.session.needsAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:(this.
     largeRequest=void 0,s)}share(e,t){let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||h.isInline||t.length>_t)return!1;
     let{setup:s}=n.login;if(!s)return!1;let r=t.toString("latin1"),o=this.services.shared.send(this,s,e,r);return o==="denied"&&n.login.makeUnique(),o!=="sent"?!1:(this.
@@ -2931,9 +2931,9 @@ data:
     this.ownCommands>0&&this.ownCommands--,this.endsWithPop=e==="pop",e==="feed"&&t.isIdle&&this.session.leave();let n=e==="lookup"?this.services.commands.keysOf(h):
     void 0;n?t.expectLookup(n):t.expect(e,e==="login"?h.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.services;if(e==="discovery")return s=>Ds(s,t,
     this.replies.login.isMember?t.master:t.read);if(e!=="wait")return;let n=this.replicasOfUpdates;return s=>s.replace(/(?<=:)\d+(?=\r\n$)/,r=>`${Math.min(Number(r),
-    n)}`)}};function Bo(i,e){return e===T&&h.count>0&&K(i.kindOf(h))?"other":"opaque"}function qs(i,e){for(let t=0;t<e.length;){let n=t===0;if(t=h.scan(e,t),t<0)return!0;
+    n)}`)}};function Fo(i,e){return e===T&&h.count>0&&K(i.kindOf(h))?"other":"opaque"}function qs(i,e){for(let t=0;t<e.length;){let n=t===0;if(t=h.scan(e,t),t<0)return!0;
     let s=i.kindOf(h);if(s==="exec"?n:s!=="lookup"&&!Fe(s))return!0}return!1}function Ks(i){let e=0;for(let t=0;t>=0&&t<i.length;)t=h.scan(i,t),t>=0&&e++;return Math.
-    max(e,1)}var X=500,Fo=5e3/X,Do=1e4/X,Ho=64*1024,Wo=10,Ot=Buffer.alloc(0),Ye=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new O(n.budget,e,{data:(s,r)=>this.
+    max(e,1)}var X=500,Do=5e3/X,Ho=1e4/X,Wo=64*1024,$o=10,Ot=Buffer.alloc(0),Ye=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new O(n.budget,e,{data:(s,r)=>this.
     receive(s,r),drained:()=>this.settle()}),this.outbox=new He(this.client,n.budget),this.router=new qe(this,n),this.server=this.dial(),this.client.socket.once("en\
     d",()=>this.endRequests()).once("close",()=>this.endRequests())}port;services;admission="none";client;server;outbox;router;unread=Ot;refusal;isSubmitted=!1;isSuspended=!1;requestsEnded=!1;repliesEnded=!1;isClosed=!1;ticks=0;lastRequestTick=0;lingeredTicks=0;get isAdmitted(){
     return this.admission==="granted"}get isBlocked(){return this.client.isBlocked}get credentials(){return this.router.replies.login.userAndPassword}get hasLoggedIn(){
@@ -2943,17 +2943,17 @@ data:
     this.refusal=e,this.settle()}refuseReads(e){let t=this.outbox.refuseReads(e);return this.settle(),t}abort(){this.server.socket.destroy(),this.repliesEnded=!0}close(){
     return this.isClosed?!1:(this.isClosed=!0,this.router.cancel(),this.router.replies.close(),this.outbox.clear(),this.setUnread(Ot),this.server.socket.destroy(),this.
     services.relay.ended(this),this.client.pause(!1),this.client.socket.end(),this.settle(),!0)}tick(){let{client:e,server:t}=this;this.router.tick(),++this.ticks===
-    Do&&!this.hasLoggedIn&&!this.isClosed&&this.services.loginOverdue(this),e.queued>0&&!t.socket.connecting&&t.write("");let n=this.isClosed||e.queued>0&&(t.isBroken||
-    this.repliesEnded);this.lingeredTicks=n?this.lingeredTicks+1:0,!(this.lingeredTicks<Fo)&&(e.queued>0&&this.services.stoppedReading(),this.close(),e.reset())}send(e){
+    Ho&&!this.hasLoggedIn&&!this.isClosed&&this.services.loginOverdue(this),e.queued>0&&!t.socket.connecting&&t.write("");let n=this.isClosed||e.queued>0&&(t.isBroken||
+    this.repliesEnded);this.lingeredTicks=n?this.lingeredTicks+1:0,!(this.lingeredTicks<Do)&&(e.queued>0&&this.services.stoppedReading(),this.close(),e.reset())}send(e){
     this.server.write(e)}deliver=(e,t,n,s)=>{if(this.isClosed)return;let{relay:r,denials:o}=this.services;o?.review(e,this);let a={bytes:e,ticket:0,reads:n};if(ls(this.
     isAdmitted,t)==="hold"){let d=s&&r.check(this,s,c=>this.decide(a,c));a.ticket=d?Y:r.hold(this,this.release)}this.outbox.add(a)};noteWrite(e){this.services.relay.
     noteWrite(this,e)}resume(){this.unread.length>0&&!this.isSubmitted&&(this.isSubmitted=!0,this.isAdmitted?this.services.relay.submit(this.forward,this.mayWrite):
     this.forward()),this.settle()}dial(){let{budget:e,openServer:t}=this.services,n=new O(e,t,{data:(o,a)=>{this.router.replies.receive(o,a),this.settle()},drained:()=>this.
     resume()}),s=()=>{this.repliesEnded=!0,this.settle()},r=()=>{this.isClosed||(this.server=this.dial())};return n.socket.once("connect",()=>this.resume()).once("e\
-    nd",s),n.socket.once("error",({code:o})=>o==="EAGAIN"?setTimeout(r,Wo):s()),n}receive(e,t){if(this.isClosed)return;this.lastRequestTick=this.ticks;let{unread:n}=this,
+    nd",s),n.socket.once("error",({code:o})=>o==="EAGAIN"?setTimeout(r,$o):s()),n}receive(e,t){if(this.isClosed)return;this.lastRequestTick=this.ticks;let{unread:n}=this,
     s=e.subarray(0,t),r=n.length>0?Buffer.concat([n,s]):s;this.setUnread(r),this.resume(),this.unread===r&&(this.unread=vt(r))}setUnread(e){this.services.budget.used+=
     e.length-this.unread.length,this.unread=e}endRequests(){this.requestsEnded=!0,this.router.cancel(),this.resume()}get canForward(){let{server:e}=this;return!e.socket.
-    pending&&!e.isBlocked&&!this.repliesEnded&&!this.isSuspended&&this.admission!=="requested"&&this.refusal===void 0}get maxUnread(){return Math.max(Ee,Math.min(Ho,
+    pending&&!e.isBlocked&&!this.repliesEnded&&!this.isSuspended&&this.admission!=="requested"&&this.refusal===void 0}get maxUnread(){return Math.max(Ee,Math.min(Wo,
     this.services.budget.allowance))}forward=()=>{if(this.isSubmitted=!1,this.canForward&&this.unread.length>0){let{unread:e}=this,t=this.router.route(e,this.maxUnread);
     this.requestsEnded&&this.router.cancel(),t>0&&!this.isClosed&&this.setUnread(t===e.length?Ot:vt(e.subarray(t))),this.admission==="needed"&&this.requestAdmission()}
     this.settle()};mayWrite=()=>qs(this.services.commands,this.unread);requestAdmission(){this.admission="requested",this.services.relay.accept({port:this.port,admit:()=>this.
@@ -2962,14 +2962,14 @@ data:
     if(e.isBroken&&e.socket.destroy(),this.isClosed){e.socket.destroyed&&this.services.ended(this);return}let o=this.isSubmitted||s.isWaiting||!this.canForward;e.pause(
     o&&r.length>0&&r.length>=this.maxUnread);let a=n.bytes+e.queued;t.pause(e.isBlocked||a>0&&a+Ee>this.services.budget.allowance),this.refusal!==void 0&&!s.replies.
     awaitsReply?(n.add({bytes:bt(this.refusal,Ks(r)),ticket:0,reads:0}),this.close()):this.repliesEnded?n.isEmpty&&(!s.isWaiting||s.replies.isInsideValue)&&this.close():
-    this.requestsEnded&&(!o||r.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};var $o=6e4;async function Xs(i,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:r}=i;await rs(i.host??"127.0.0.1");let o=new Ne(e),a=()=>JSON.parse((0,Mt.readFileSync)(
+    this.requestsEnded&&(!o||r.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};var Uo=6e4;async function Xs(i,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:r}=i;await rs(i.host??"127.0.0.1");let o=new Ne(e),a=()=>JSON.parse((0,Mt.readFileSync)(
     s,"utf8")),d=()=>{try{return(0,Mt.readFileSync)(i.termFile,"utf8")}catch{return}},c=new Ys.EventEmitter,l=new ye(i.aofDir,()=>c.emit("change"),({message:u})=>e(
     {event:"fsync-failed",message:`No write is confirmed until the master changes: ${u}.`})),p=new fe(u=>_(t,u),i.engine==="valkey"),f=u=>({host:u,port:n.read,ip:i.
     ipOf?.(u)}),m=Xn(i.engine??"redis",i.hasIoThreads??!1),b=new Ie({now:()=>performance.now(),after:(u,g)=>setTimeout(g,u).unref(),defer:setImmediate,access:a,connect:()=>new ge(
     t,a(),p),askPeer:(u,g)=>{ns(f(u),a).then(g)},file:l,requestAcks:u=>p.request(u),term:d,reportsKeysInOrder:m<1/0,watchKeys:(u,g)=>new me(_(t,u),m,g),connectWitness:u=>new be(
     ()=>mt(f(u),a())),maxStaleMs:i.maxStaleMs??0,report:o}),R=new Set,B=new Se(i.bufferBytes),Ge=new je(t,B,i.sharingDemand),Ct=new Pe,Qs=Gn(()=>_(t,a()),Ct),Xe,Lt=new De,
     Js={relay:b,denials:Lt,budget:B,commands:Ct,openServer:u=>(0,Gs.connect)({path:t,allowHalfOpen:!0,onread:u}),ports:n,shared:Ge,countReplicas:(u,g)=>ss(t,a,u,g),
-    needsServerFsync:()=>l.pause($o),term:d,loginOverdue:async u=>{Xe??=pe(_(t),["PING"]).then(g=>g.kind==="denied"&&g.message.startsWith("NOAUTH")),!(!await Xe||u.
+    needsServerFsync:()=>l.pause(Uo),term:d,loginOverdue:async u=>{Xe??=pe(_(t),["PING"]).then(g=>g.kind==="denied"&&g.message.startsWith("NOAUTH")),!(!await Xe||u.
     hasLoggedIn)&&(u.refuse("NOAUTH Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-readi\
     ng",1,"the server dropped a client that does not read its replies"),ended:u=>R.delete(u)},Zs=(u,g)=>{b.prepare();let It=new Ye(u,g,Js);if(R.add(It),R.size<=r)return;
     It.refuse("ERR max number of clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${r} clients. Raise resources.gateway.memory`)},ei=await Promise.
@@ -2978,15 +2978,15 @@ data:
     metrics:()=>[k("relay_connections","Open client connections.",R.size),k("relay_held_bytes","Bytes of buffered requests and replies.",B.used),k("relay_unconfirme\
     d_seconds","Time since the oldest unconfirmed reply arrived.",b.waitedMs/1e3),k("relay_fsyncs","Whether the relay fsyncs the master's file instead of the server\
     .",Number(l.replacesServerFsync)),w("relay_shared_commands_total","Commands that were sent on a server connection that several clients share.",Ge.commands),...o.
-    metrics],close:()=>{clearInterval(ti),Qs();for(let u of ei)u.close();b.close(),p.close();for(let u of R)u.close()}}}async function qo(){process.once("SIGTERM",()=>process.exit(0));let i=Bn(process.env),e=await Mn(i),t=i.isDurable?await Xs(Yo(i),te("gateway")):void 0,n=()=>[...Ln(
+    metrics],close:()=>{clearInterval(ti),Qs();for(let u of ei)u.close();b.close(),p.close();for(let u of R)u.close()}}}async function Ko(){process.once("SIGTERM",()=>process.exit(0));let i=Bn(process.env),e=await Mn(i),t=i.isDurable?await Xs(Go(i),te("gateway")):void 0,n=()=>[...Ln(
     e),...t?.metrics()??[]],s=r=>t&&r.path===Wt?t.drain().then(()=>({status:200,body:"drained"})):t&&r.path===$t?et(t.hosts()):t&&r.path===qt?et(t.denials()):t&&r.path===
     jt?(0,zs.json)(r.request).then(o=>t.revoke(o)).then(()=>({status:200,body:"closed"}),()=>({status:400,body:"the body must be a list of logins"})):t&&r.path===Ut?
-    Ko(r,t,()=>t.refused()+Cn(e)):{status:404,body:"not found"};await on({port:Bt,host:i.bind,get:{"/livez":()=>an(),"/metrics":()=>dn(pn("redis_sentinel_gateway_",
-    n()))},post:s})}function Ko({response:i},e,t){let n=t(),s=()=>{i.write(`${t()>n?"!":""}${e.fsyncs()?"f":"."}`),n=t()},r=setInterval(s,1e3);e.fsyncEvents.on("cha\
-    nge",s),i.once("close",()=>{clearInterval(r),e.fsyncEvents.off("change",s)}),s()}function Yo(i){let{bind:e,runDir:t,dataDir:n,engine:s,maxStaleMs:r,hasIoThreads:o,
+    Yo(r,t,()=>t.refused()+Cn(e)):{status:404,body:"not found"};await on({port:Bt,host:i.bind,get:{"/livez":()=>an(),"/metrics":()=>dn(pn("redis_sentinel_gateway_",
+    n()))},post:s})}function Yo({response:i},e,t){let n=t(),s=()=>{i.write(`${t()>n?"!":""}${e.fsyncs()?"f":"."}`),n=t()},r=setInterval(s,1e3);e.fsyncEvents.on("cha\
+    nge",s),i.once("close",()=>{clearInterval(r),e.fsyncEvents.off("change",s)}),s()}function Go(i){let{bind:e,runDir:t,dataDir:n,engine:s,maxStaleMs:r,hasIoThreads:o,
     bufferBytes:a,relayConnections:d,tls:c}=i,l=i.front?.members;return{serverSocket:(0,z.join)(t,Ht),host:e,ports:{master:6379,read:Q,member:Pt},accessFile:(0,z.join)(
     t,Ft),termFile:(0,z.join)(t,Dt),aofDir:(0,z.join)(n,"redis",Yt),engine:s,maxStaleMs:r,hasIoThreads:o,ipOf:p=>{let f=l&&ne({...l,runDir:t});return f&&se(l,f).get(
-    p)},bufferBytes:a,maxConnections:d,tls:c&&oe(c,t)}}qo().catch(i=>{console.error(i.message),process.exit(2)});
+    p)},bufferBytes:a,maxConnections:d,tls:c&&oe(c,t)}}Ko().catch(i=>{console.error(i.message),process.exit(2)});
 immutable: true
 ---
 apiVersion: v1

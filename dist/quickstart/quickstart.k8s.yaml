@@ -859,18 +859,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-beccb08a
+      ConfigMap/quickstart-agent-edb7a43b
       ConfigMap/quickstart-agent-3e73ce18
       ConfigMap/quickstart-agent-932740ce
       ConfigMap/quickstart-auth-41ac2418
       ConfigMap/quickstart-config-8295e8d6
-      ConfigMap/quickstart-gateway-65df15b5
+      ConfigMap/quickstart-gateway-ec123652
       ConfigMap/quickstart-internal-auth-41ac2418
       ConfigMap/quickstart-verify-9d226176
       ConfigMap/quickstart-verify-46b93213
       Job.batch/quickstart-auth-effbf6b6
       Job.batch/quickstart-internal-auth-287163b1
-      Job.batch/quickstart-verify-419b8788
+      Job.batch/quickstart-verify-1c515647
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -983,7 +983,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: quickstart-8e5bfff5
+        cdk8s-redis-sentinel/revision: quickstart-3e5aeeff
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: quickstart
@@ -1353,13 +1353,13 @@ spec:
               - configMap:
                   name: quickstart-config-8295e8d6
               - configMap:
-                  name: quickstart-agent-beccb08a
+                  name: quickstart-agent-edb7a43b
               - configMap:
                   name: quickstart-agent-3e73ce18
               - configMap:
                   name: quickstart-agent-932740ce
               - configMap:
-                  name: quickstart-gateway-65df15b5
+                  name: quickstart-gateway-ec123652
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1678,7 +1678,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-419b8788
+  name: quickstart-verify-1c515647
 spec:
   activeDeadlineSeconds: 1380
   backoffLimit: 0
@@ -1691,7 +1691,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-8e5bfff5
+        cdk8s-redis-sentinel/verifies: quickstart-3e5aeeff
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -853,7 +853,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-beccb08a
+      ConfigMap/shard-a-agent-edb7a43b
       ConfigMap/shard-a-agent-3e73ce18
       ConfigMap/shard-a-agent-932740ce
       ConfigMap/shard-a-auth-41ac2418
@@ -967,7 +967,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: shard-a-7b7b7f77
+        cdk8s-redis-sentinel/revision: shard-a-884d2204
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -1264,7 +1264,7 @@ spec:
               - configMap:
                   name: shard-a-config-4b788905
               - configMap:
-                  name: shard-a-agent-beccb08a
+                  name: shard-a-agent-edb7a43b
               - configMap:
                   name: shard-a-agent-3e73ce18
               - configMap:
@@ -2354,7 +2354,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-beccb08a
+      ConfigMap/shard-b-agent-edb7a43b
       ConfigMap/shard-b-agent-3e73ce18
       ConfigMap/shard-b-agent-932740ce
       ConfigMap/shard-b-auth-41ac2418
@@ -2468,7 +2468,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: shard-b-e931530d
+        cdk8s-redis-sentinel/revision: shard-b-d32ada66
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -2765,7 +2765,7 @@ spec:
               - configMap:
                   name: shard-b-config-4b788905
               - configMap:
-                  name: shard-b-agent-beccb08a
+                  name: shard-b-agent-edb7a43b
               - configMap:
                   name: shard-b-agent-3e73ce18
               - configMap:
@@ -3855,7 +3855,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-beccb08a
+      ConfigMap/shard-c-agent-edb7a43b
       ConfigMap/shard-c-agent-3e73ce18
       ConfigMap/shard-c-agent-932740ce
       ConfigMap/shard-c-auth-41ac2418
@@ -3969,7 +3969,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: shard-c-b8a010f5
+        cdk8s-redis-sentinel/revision: shard-c-dce16986
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -4266,7 +4266,7 @@ spec:
               - configMap:
                   name: shard-c-config-4b788905
               - configMap:
-                  name: shard-c-agent-beccb08a
+                  name: shard-c-agent-edb7a43b
               - configMap:
                   name: shard-c-agent-3e73ce18
               - configMap:
