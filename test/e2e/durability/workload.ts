@@ -72,6 +72,8 @@ export class Workload<Client extends WorkloadClient = WorkloadClient> {
   private readonly prefix = `durability:${Date.now().toString(36)}`;
   private readonly loops: Promise<void>[] = [];
   private isStopped = false;
+  /** Set during a pause. Each client's loop reports its arrival, and then waits for the end. */
+  private pause?: { readonly arrive: () => void; readonly end: Promise<void> };
   private lastId = 0;
   private measuredFrom = 0;
 
@@ -119,6 +121,20 @@ export class Workload<Client extends WorkloadClient = WorkloadClient> {
     return { clients, operations: this.history.length, linearizable: await checkLinearizability(this.history) };
   }
 
+  /** Runs `task` while no client has a request in flight. */
+  async whilePaused(task: () => Promise<void>): Promise<void> {
+    const [arrived, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    let running = this.loops.length;
+    this.pause = { arrive: () => --running === 0 && arrived.resolve(), end: ended.promise };
+    try {
+      await within(RECOVERY_SECONDS, 'The last requests', arrived.promise);
+      await task();
+    } finally {
+      this.pause = undefined;
+      ended.resolve();
+    }
+  }
+
   close(): void {
     this.isStopped = true;
     for (const client of this.clients) client.close();
@@ -142,6 +158,8 @@ export class Workload<Client extends WorkloadClient = WorkloadClient> {
     this.acknowledged.set(client, acknowledged);
     const isQueue = this.queueClients.includes(client);
     while (!this.isStopped) {
+      this.pause?.arrive();
+      await this.pause?.end;
       const id = this.nextId();
       const write = isQueue ? ['enqueue', id] : ['SADD', this.prefix, id];
       if (!client.plan.onlyReads && (await client.send(write))) acknowledged.push(id);

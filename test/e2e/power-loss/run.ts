@@ -68,7 +68,9 @@ export class FaultRun {
       await this.untilWritten(WRITES_BETWEEN_BURSTS);
       while (rounds ? result.audits < rounds : this.injected < faults) {
         await this.runBurst(planBurst(random, rounds ? ROUND_FAULTS : undefined));
-        if (rounds) await this.audit();
+        if (!rounds) continue;
+        await rehearsal.healthy(RECOVERY_TIMEOUT_MS);
+        await workload.whilePaused(() => this.audit());
       }
       await rehearsal.healthy(RECOVERY_TIMEOUT_MS);
       const { clients, linearizable } = await workload.finish();
@@ -89,7 +91,6 @@ export class FaultRun {
   }
 
   private async audit(): Promise<void> {
-    await this.machines.rehearsal.healthy(RECOVERY_TIMEOUT_MS);
     await assertEqualCopies(this.machines.rehearsal);
     this.result.audits++;
   }

@@ -44,7 +44,8 @@ const SHOWN_DIFFERENCES = 5;
 
 /**
  * Loads each server's append-only files into a fresh engine, and compares them with that server's memory. Also compares the
- * servers that replicate from each other. Clients may keep writing: items that change during the audit are left out.
+ * servers that replicate from each other. Items that change during the audit are left out, but an item that changes and then
+ * changes back can seem to differ. Stop the clients that delete keys first.
  */
 export async function audit(servers: readonly AuditedServer[], options: AuditOptions = {}): Promise<AuditResult> {
   const result: AuditResult = { differences: [], skipped: [] };

@@ -29,7 +29,11 @@ export function leavesCopiesDifferent(rehearsal: Rehearsal): void {
 /** Audits the servers that a test has left running. Throws if a copy differs. */
 export async function auditAfterTest(rehearsal: Rehearsal): Promise<void> {
   if (differing.has(rehearsal)) return;
-  const { differences } = await auditServers(rehearsal, AFTER_TEST);
+  const { differences: first } = await auditServers(rehearsal, AFTER_TEST);
+  if (first.length === 0) return;
+  // The test's clients may still create and delete keys. Unlike those, a write that a copy lacks stays missing.
+  const second = new Set((await auditServers(rehearsal, AFTER_TEST)).differences.map((one) => JSON.stringify(one)));
+  const differences = first.filter((one) => second.has(JSON.stringify(one)));
   if (differences.length > 0) throw new Error(problemsOf({ differences, skipped: [] }).join('\n'));
 }
 
