@@ -75,7 +75,7 @@ test('a default that is only a number, a quantity or a boolean is stated as a va
 });
 
 test.each([
-  ['backup.keep', '14'],
+  ['backup.keepWeekly', '0'],
   ['memory', '1Gi'],
   ['sentinels', 'with-servers'],
   ['auth.externalSecret.refreshInterval', '1h'],

@@ -60,7 +60,7 @@ export interface BackupOptions extends BackupStoreOptions {
    * empty or is restored.
    */
   readonly to: string;
-  /** The number of most recent backups to keep. @default 14 */
+  /** The number of most recent backups to keep. @default - 14, in addition to those of `keepDaily` */
   readonly keep?: number;
   /**
    * Also keeps the last backup of each day, for this many days. Days without a backup do not count.
