@@ -31,7 +31,7 @@ const NAMESPACES = { '-n redis': `-n ${REDIS}`, '-n data': `-n ${DATA}` };
 /** The BullMQ snippet, which logs each finished job and each error. */
 const SHOP = `${snippetOf('js', (text) => text.includes(" from 'bullmq';")).replaceAll('{ connection', "{ prefix: 'shop:bull', connection")}
 import { appendFileSync } from 'node:fs';
-const log = (line) => appendFileSync('/work/shop.log', line + '\\n');
+const log = (line) => appendFileSync('/app/shop.log', line + '\\n');
 for (const part of [queue, worker]) part.on('error', (error) => log('error ' + error.message));
 worker.on('completed', () => log('ok'));
 const timer = setInterval(() => queue.add('order', {}, { removeOnComplete: true }).catch((error) => log('error ' + error.message)), 200);
@@ -51,7 +51,7 @@ from tasks import echo
 worker = subprocess.Popen([sys.executable, *"-m celery -A tasks worker --pool=solo --loglevel=WARNING".split()])
 stopping = []
 signal.signal(signal.SIGTERM, lambda *_: stopping.append(True))
-with open("/work/worker.log", "a", buffering=1) as log:
+with open("/app/worker.log", "a", buffering=1) as log:
     while not stopping and worker.poll() is None:
         try:
             print("ok" if echo.delay(1).get(timeout=60) == 1 else "error another result", file=log)
@@ -102,8 +102,8 @@ async function applications() {
   for (const library of new Set(linked.toString().match(/\/\S+\/lib(expat|ffi|mpdec|sqlite3)\.so\S*/g)))
     copyFileSync(library, join(work, basename(library)));
   const mounts = {
-    '/work': work,
-    '/work/node_modules': join(`${await installedBullMq()}`, 'node_modules'),
+    '/app': work,
+    '/app/node_modules': join(`${await installedBullMq()}`, 'node_modules'),
     '/node_modules': join(root, 'node_modules'),
     '/python': python,
     '/packages': await currentPackages(),
@@ -121,14 +121,14 @@ async function applications() {
     Object.assign(container, {
       image: NODE_IMAGE,
       imagePullPolicy: 'IfNotPresent',
-      workingDir: '/work',
+      workingDir: '/app',
       resources: {},
     });
     Object.assign(container, { command: commands[object.metadata.name], securityContext: { runAsUser: 1000 } });
     container.env.push(
       { name: 'PYTHONPATH', value: '/packages' },
-      { name: 'PYTHONTZPATH', value: '/work' },
-      { name: 'LD_LIBRARY_PATH', value: '/python/lib:/work' },
+      { name: 'PYTHONTZPATH', value: '/app' },
+      { name: 'LD_LIBRARY_PATH', value: '/python/lib:/app' },
     );
     for (const [index, [mountPath, path]] of Object.entries(mounts).entries()) {
       spec.volumes.push({ name: `local-${index}`, hostPath: { path: realpathSync(path) } });
