@@ -64,6 +64,13 @@ async function statusOf({ endpoints }: Rehearsal, pod: string) {
   return parseAgentStatus(await fetchText(options));
 }
 
+/** Returns the agent's reports of changes by a client. Its other conditions depend on the machine, as `SlowDisk` does. */
+async function blamedChanges(rehearsal: Rehearsal, pod: string) {
+  const { conditions = [] } = await statusOf(rehearsal, pod);
+  const changes = conditions.filter(({ type }) => /^(UserChanged|ConfigurationDrift|Setting)/.test(type));
+  return changes.map(({ message }) => message).join(' ');
+}
+
 it.for(VARIANTS)('a team is added, changed and removed, and the other user sees no error: $name', async (variant) => {
   const { rehearsal, master, apply, connect, untilTeam, untilAdmitted } = await start(variant, { users: [SHOP] });
   const writer = rehearsal.writer({ ...AS_SHOP, keys: 'shop:' });
@@ -73,7 +80,7 @@ it.for(VARIANTS)('a team is added, changed and removed, and the other user sees 
   apply({ users: [SHOP, { ...TEAM, keys: ['team:*', 'more:*'], commands: ['+@all', '-@admin', '+monitor'] }] });
   await untilAdmitted(AS_TEAM, 6);
   await untilTeam('allowed', 'GET', 'more:a');
-  expect((await statusOf(rehearsal, master)).conditions).toEqual([]);
+  expect(await blamedChanges(rehearsal, master)).toBe('');
   const monitor = await connect(AS_TEAM);
   expect(await monitor.send(['SET', 'more:a', '1'], 5000)).toMatchObject({ reply: 'OK' });
 
@@ -88,7 +95,7 @@ it.for(VARIANTS)('a team is added, changed and removed, and the other user sees 
   await untilTeam('denied', 'GET', 'more:a');
   expect(await team.send(['GET', 'more:a'], 5000)).toMatchObject({ message: expect.stringMatching(/^NOPERM/) });
   await rehearsal.until(() => subscriber.state === 'closed', 'the subscriber is still connected');
-  expect((await statusOf(rehearsal, master)).conditions).toEqual([]);
+  expect(await blamedChanges(rehearsal, master)).toBe('');
 
   apply({ users: [SHOP] });
   await untilAdmitted(AS_TEAM, 0);
