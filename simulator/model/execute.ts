@@ -8,7 +8,7 @@ import { dataOn } from './inspect.js';
 import type { Sentinel } from './sentinel.js';
 import { isMasterDown } from './sentinel-failover.js';
 import type { SimulatedServer } from './server.js';
-import { mark } from './server-commands.js';
+import { stamp } from './server-commands.js';
 
 /** The login of a replica that backs off. No master admits it. */
 const NO_SUCH_EPOCH = -1;
@@ -103,11 +103,11 @@ export function execute(agent: AgentProcess, order: HostOrder): void {
         agent.driver.results.set(order.number, 'done');
       });
       return;
-    case 'mark':
+    case 'stamp':
       agent
         .serverConnection(agent.plan.me)
         .order((respond) =>
-          mark(own as SimulatedServer, order.epoch, order.offset, (done) => respond(done ? () => {} : false)),
+          stamp(own as SimulatedServer, order.epoch, order.offset, (done) => respond(done ? () => {} : false)),
         );
       return;
     case 'set-role':

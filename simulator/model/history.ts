@@ -10,7 +10,7 @@ export class Branch {
   readonly ends: number[] = [];
   /** The cumulative size of the append-only file after each entry, in bytes. */
   readonly bytes: number[] = [];
-  readonly marks: Mark[] = [];
+  readonly stamps: Stamp[] = [];
   /** The number of entries inherited from all ancestors. */
   readonly depth: number;
   private readonly bytesBefore: number;
@@ -33,9 +33,9 @@ export class Branch {
     return index;
   }
 
-  appendMark(mark: Omit<Mark, 'index'>, end: number, bytes: number): void {
+  appendStamp(stamp: Omit<Stamp, 'index'>, end: number, bytes: number): void {
     const index = this.append(end, bytes);
-    this.marks.push({ index, ...mark });
+    this.stamps.push({ index, ...stamp });
   }
 
   /** Returns the number of this branch's own entries that end at or before the replication offset. */
@@ -49,7 +49,7 @@ export class Branch {
 }
 
 /** An entry that an agent writes to record the epoch and replication offset in the append-only file. */
-interface Mark {
+interface Stamp {
   readonly index: number;
   readonly epoch: number;
   readonly offset: number;
@@ -83,18 +83,18 @@ export function holds(dataset: Dataset, branch: Branch, index: number): boolean 
  * @param hidden how many entries to ignore at the start of the dataset. They are in the AOF base file, which the agent
  *   cannot read.
  */
-export function lastMark(
+export function lastStamp(
   dataset: Dataset,
   hidden: number,
 ): { epoch: number; offset: number; bytes: number } | undefined {
   const end = dataset.branch.bytesAt(dataset.count);
   let { branch, count } = dataset;
   for (;;) {
-    for (let at = branch.marks.length - 1; at >= 0; at--) {
-      const mark = branch.marks[at] as Mark;
-      if (mark.index >= count) continue;
-      if (branch.depth + mark.index < hidden) return undefined;
-      return { epoch: mark.epoch, offset: mark.offset, bytes: end - branch.bytesAt(mark.index + 1) + mark.after };
+    for (let at = branch.stamps.length - 1; at >= 0; at--) {
+      const stamp = branch.stamps[at] as Stamp;
+      if (stamp.index >= count) continue;
+      if (branch.depth + stamp.index < hidden) return undefined;
+      return { epoch: stamp.epoch, offset: stamp.offset, bytes: end - branch.bytesAt(stamp.index + 1) + stamp.after };
     }
     if (branch.parent === undefined) return undefined;
     count = branch.from;

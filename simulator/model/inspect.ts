@@ -6,7 +6,7 @@ import type {
 } from '../../src/programs/agent/state/observed-state.js';
 import { NO_DATA, UNKNOWN_POSITION } from '../../src/programs/agent/state/position.js';
 import type { SavedMemory } from '../../src/programs/agent/state/saved-memory.js';
-import { depthOf, lastMark } from './history.js';
+import { depthOf, lastStamp } from './history.js';
 import type { SimulatedServer } from './server.js';
 import type { SimulatedVolume } from './volume.js';
 
@@ -35,7 +35,7 @@ export function dataOn(volume: SimulatedVolume, plan: PodConfig, isLarge?: boole
   const there = volume.copied === 'written' || !volume.facts.has('incomplete');
   if (volume.damaged) return { there, position: NO_DATA, fault: 'a file is damaged' };
   if (!there) return { there, position: NO_DATA };
-  const position = lastMark(aof.written, Math.min(aof.base, depthOf(aof.written))) ?? UNKNOWN_POSITION;
+  const position = lastStamp(aof.written, Math.min(aof.base, depthOf(aof.written))) ?? UNKNOWN_POSITION;
   return {
     there,
     position,

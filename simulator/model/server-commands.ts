@@ -6,13 +6,13 @@ import { SHUTDOWN_TIMEOUT } from './setting.js';
 /** The default size of a write in the replication stream and the append-only file. */
 const WRITE_BYTES = 60;
 /**
- * The size of a mark. A mark is the transaction with which an agent records the epoch and offset in the append-only
+ * The size of a stamp. A stamp is the transaction with which an agent records the epoch and offset in the append-only
  * file: it writes both to a key, and then deletes the key.
  */
-const MARK_BYTES = 140;
-/** How many bytes of a mark come after the epoch and offset. */
-const AFTER_MARK_BYTES = 59;
-const MARK_CHANGES = 2;
+const STAMP_BYTES = 140;
+/** How many bytes of a stamp come after the epoch and offset. */
+const AFTER_STAMP_BYTES = 59;
+const STAMP_CHANGES = 2;
 
 /** Handles a client's write, followed by `WAIT replicas timeout` unless `replicas` is 0. */
 export function handleWrite(
@@ -62,19 +62,19 @@ function refusalOf(server: SimulatedServer): 'LOADING' | 'READONLY' | 'NOREPLICA
  * Handles the write with which an agent records the epoch and offset in the append-only file. The server can refuse or
  * delay this write like any other.
  */
-export function mark(server: SimulatedServer, epoch: number, offset: number, reply: (done: boolean) => void): void {
+export function stamp(server: SimulatedServer, epoch: number, offset: number, reply: (done: boolean) => void): void {
   if (refusalOf(server) !== undefined) {
     reply(false);
     return;
   }
   if (server.isPaused) {
-    server.pauses.hold(() => mark(server, epoch, offset, reply));
+    server.pauses.hold(() => stamp(server, epoch, offset, reply));
     return;
   }
-  server.offset += MARK_BYTES;
-  server.branch.appendMark({ epoch, offset, after: AFTER_MARK_BYTES }, server.offset, MARK_BYTES);
+  server.offset += STAMP_BYTES;
+  server.branch.appendStamp({ epoch, offset, after: AFTER_STAMP_BYTES }, server.offset, STAMP_BYTES);
   server.count = server.branch.ends.length;
-  server.changed(MARK_CHANGES, true);
+  server.changed(STAMP_CHANGES, true);
   reply(true);
 }
 

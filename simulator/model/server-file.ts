@@ -207,7 +207,7 @@ export class ServerFile {
     server.later(server.disk.fsync() + server.world.rewriteMs(), server.life, () => this.compact());
   }
 
-  /** Ends a rewrite, which drops the marks from the file. */
+  /** Ends a rewrite, which drops the stamps from the file. */
   compact(): void {
     const { volume, dataset, loading } = this.server;
     if (!this.follows || this.failing || loading || !volume.aof) return;

@@ -171,9 +171,9 @@ export class SimulatedServer extends ServerState {
   }
 
   /** Records new entries and passes them to the append-only file and the replicas. */
-  changed(entries: number, isMark = false): void {
+  changed(entries: number, isStamp = false): void {
     this.changes += entries;
-    if (this.isFsyncLeftToRelay && !isMark) this.file.awaitsRelay = true;
+    if (this.isFsyncLeftToRelay && !isStamp) this.file.awaitsRelay = true;
     else this.outbox.wrote = true;
     for (const report of this.keyWatchers) report(depthOf(this.dataset) - 1);
     const blockedMs = this.file.changed();

@@ -10,10 +10,12 @@ export const RESERVED_PREFIX = 'redis-sentinel:';
  * The key in which the master's agent records the replication position. It is needed to compare the servers'
  * append-only files (AOFs), which contain no replication offset.
  *
- * While clients write, the agent stores the epoch and offset in this key once a second. Each such write (a mark) is
- * replicated, so the AOF with the newest mark has the most data. If AOFs tie, the bytes after that mark decide.
+ * While clients write, the agent stores the epoch and offset in this key once a second. Each such write (a stamp) is
+ * replicated, so the AOF with the newest stamp has the most data. If AOFs tie, the bytes after that stamp decide.
+ *
+ * This key and the fields `mark`, `sourceMark` and `markId` are stored or sent between pods, so their names cannot change.
  */
-export const MARK_KEY = `${RESERVED_PREFIX}agent:mark`;
+export const STAMP_KEY = `${RESERVED_PREFIX}agent:mark`;
 
 /** The channel of the relay's empty messages. `WAIT` after such a message counts only the replicas that have received it. */
 export const CONFIRM_CHANNEL = `${RESERVED_PREFIX}agent:confirm`;

@@ -53,13 +53,13 @@ export interface CopySummary {
     readonly since?: number;
     readonly bounds?: OffsetBounds;
   };
-  /** The end of a standby's files, by the marks that it has received from the active site. */
+  /** The end of a standby's files, by the stamps that it has received from the active site. */
   readonly sourceMark?: CopyPosition;
   /** Whether the server has kept running since it got the data, so that `stream` is exact. */
   readonly isLive?: boolean;
-  /** The offset in the last mark of the append-only file, and the number of bytes after that mark. For a snapshot, its offset. */
+  /** The offset in the last stamp of the append-only file, and the number of bytes after that stamp. For a snapshot, its offset. */
   readonly mark?: Omit<CopyPosition, 'epoch'>;
-  /** The offset at which the clients' writes end. Undefined if such a write follows the last mark. */
+  /** The offset at which the clients' writes end. Undefined if such a write follows the last stamp. */
   readonly idleFrom?: number;
   /** The number of keys. Undefined until a server has loaded the data. */
   readonly keys?: number;
@@ -85,19 +85,19 @@ export interface OffsetBounds {
   readonly max?: number;
 }
 
-/** The end of a copy: the epoch and offset in its last mark, and the number of bytes after that mark. */
+/** The end of a copy: the epoch and offset in its last stamp, and the number of bytes after that stamp. */
 export interface CopyPosition {
   readonly epoch: number;
   readonly offset: number;
   readonly bytes: number;
-  /** Whether some of those bytes are unreadable, and so may hide later marks. */
+  /** Whether some of those bytes are unreadable, and so may hide later stamps. */
   readonly hasGap?: boolean;
 }
 
 /** The clients' writes in one copy that follow the end of another. Their size includes any unreadable parts. */
 export interface LaterWrites {
   readonly bytes: number;
-  /** Whether the files contain the other copy's last mark. Otherwise, `bytes` is only a lower bound. */
+  /** Whether the files contain the other copy's last stamp. Otherwise, `bytes` is only a lower bound. */
   readonly isExact: boolean;
 }
 

@@ -31,18 +31,18 @@ export function leadOf(one: Copy, other: Copy): Lead {
   const sinceOf = ({ stream }: CopySummary) => stream?.since ?? Number.MAX_SAFE_INTEGER;
   const order = one.epoch - other.epoch || (one.stream && other.stream ? sinceOf(one) - sinceOf(other) : 0);
   if (order !== 0) {
-    // A file that has lost its end and all its marks may end long before the epoch that its record names.
+    // A file that has lost its end and all its stamps may end long before the epoch that its record names.
     const { damage, mark, stream } = order > 0 ? one : other;
     if (damage === 'end' && !mark && !stream) return UNKNOWN;
     // Offsets continue across a failover, and start again after a full outage.
     return ordered(one, other, order, { bytes: Math.max(0, Math.sign(order) * distance || 0), mayBeLarger: true });
   }
   if (one.mark && other.mark) {
-    const byMarks = one.mark.offset - other.mark.offset || one.mark.bytes - other.mark.bytes;
-    const [later, { offset }] = byMarks > 0 ? [one, other.mark] : [other, one.mark];
-    // The marks of an idle master are not writes.
+    const byStamps = one.mark.offset - other.mark.offset || one.mark.bytes - other.mark.bytes;
+    const [later, { offset }] = byStamps > 0 ? [one, other.mark] : [other, one.mark];
+    // The stamps of an idle master are not writes.
     if (offset >= (later.idleFrom ?? Infinity)) return SAME_END;
-    return ordered(one, other, byMarks, { bytes: Math.abs(endOf(one.mark) - endOf(other.mark)) });
+    return ordered(one, other, byStamps, { bytes: Math.abs(endOf(one.mark) - endOf(other.mark)) });
   }
   if (Number.isNaN(distance) || (one.stream && other.stream)) return UNKNOWN;
   return ordered(one, other, distance, { bytes: Math.abs(distance) });
@@ -62,8 +62,8 @@ function leadInStream(one: Copy, other: Copy): Lead {
   if (byBounds !== 0) return ordered(one, other, byBounds, { bytes, mayBeLarger: true });
   const [a, b] = [one.sourceMark, other.sourceMark];
   if (!a || !b) return UNKNOWN;
-  const byMarks = a.epoch - b.epoch || a.offset - b.offset || a.bytes - b.bytes;
-  return ordered(one, other, byMarks, { bytes: Math.abs(endOf(a) - endOf(b)), mayBeLarger: a.epoch !== b.epoch });
+  const byStamps = a.epoch - b.epoch || a.offset - b.offset || a.bytes - b.bytes;
+  return ordered(one, other, byStamps, { bytes: Math.abs(endOf(a) - endOf(b)), mayBeLarger: a.epoch !== b.epoch });
 }
 
 function offsetBounds({ stream }: Copy): ByteBounds {
@@ -78,16 +78,16 @@ function ordered(one: Copy, other: Copy, order: number, distance: Pick<Ahead, 'b
   return { outcome: 'ahead', later, earlier, ...distance };
 }
 
-/** Returns the replication offset at which a file about ends, or NaN if the file has no mark. */
-function endOf(mark: Omit<CopyPosition, 'epoch'> | undefined): number {
-  return mark ? mark.offset + mark.bytes : Number.NaN;
+/** Returns the replication offset at which a file about ends, or NaN if the file has no stamp. */
+function endOf(stamp: Omit<CopyPosition, 'epoch'> | undefined): number {
+  return stamp ? stamp.offset + stamp.bytes : Number.NaN;
 }
 
 /**
  * Returns the bounds on the size of the writes that only the later copy has, in bytes.
  *
  * **Invariant: `min` counts only writes that the later copy provably has.** Offsets also grow with Pub/Sub messages and
- * marks, so their distance is only an upper bound. Additional keys prove writes only if no deletion can have been lost.
+ * stamps, so their distance is only an upper bound. Additional keys prove writes only if no deletion can have been lost.
  */
 export function writesBetween({ earlier, later, bytes, mayBeLarger }: Ahead): ByteBounds {
   const counted = later.pod.laterWrites?.[earlier.pod.name];

@@ -66,7 +66,7 @@ export async function surveyVolumes(
 
 async function withLaterWrites({ kubectl, pods, flags }: VolumeSurvey, pod: SurveyedPod): Promise<SurveyedPod> {
   const { damage, mark, sourceMark } = pod.volume?.data ?? {};
-  // A standby's files have only the active site's marks, whose epochs are not those of this topology.
+  // A standby's files have only the active site's stamps, whose epochs are not those of this topology.
   const endFor = (other: SurveyedPod) => (sourceMark ? other.volume?.data?.sourceMark : endOf(other));
   const others = pods.filter((other) => other !== pod && other.volume?.data && endFor(other));
   if (damage !== 'inside' || !(mark ?? sourceMark) || others.length === 0) return pod;

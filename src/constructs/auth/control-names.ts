@@ -1,5 +1,5 @@
 // ACL rules that keep applications away from the channels and the key that control failovers.
-import { CONFIRM_CHANNEL, MARK_KEY } from '../../contract/agent-keys.js';
+import { CONFIRM_CHANNEL, STAMP_KEY } from '../../contract/agent-keys.js';
 
 /**
  * The Pub/Sub channel that Sentinels use on each server to announce themselves and the master. Sentinels trust every
@@ -37,7 +37,7 @@ export function parseKeyPattern(pattern: string): { readonly access: string; rea
 }
 
 /**
- * Returns the ACL rules for one of a user's key patterns. For the pattern `*`, write access excludes `MARK_KEY`. Agents
+ * Returns the ACL rules for one of a user's key patterns. For the pattern `*`, write access excludes `STAMP_KEY`. Agents
  * record the replication position in that key, so a forged value could get a stale replica promoted. Read access keeps
  * the literal `*`, which `SORT … BY` and search modules require.
  */
@@ -46,7 +46,7 @@ export function keyRules(pattern: string): string[] {
   const sign = access === 'RW' ? '~' : `%${access}~`;
   if (glob !== '*' || access === 'R') return [sign + glob];
   // None of these patterns matches the key whose name is the empty string, so an empty pattern is added for it.
-  const writable = [...complementOf([MARK_KEY], ''), ''].map((other) => sign + other);
+  const writable = [...complementOf([STAMP_KEY], ''), ''].map((other) => sign + other);
   return access === 'RW' ? ['%R~*', ...writable] : writable;
 }
 
@@ -62,12 +62,12 @@ export function coversAllKeys(keyPatterns: readonly string[], wanted: 'R' | 'W')
 }
 
 /**
- * Whether a key pattern lets the user write `MARK_KEY`, the key in which agents record the replication position. The
+ * Whether a key pattern lets the user write `STAMP_KEY`, the key in which agents record the replication position. The
  * result is false for `*`, because `keyRules()` excludes that key from `*`.
  */
-export function allowsWritingMark(pattern: string): boolean {
+export function allowsWritingStamp(pattern: string): boolean {
   const { access, glob } = parseKeyPattern(pattern);
-  return access !== 'R' && glob !== '*' && matches(glob, MARK_KEY);
+  return access !== 'R' && glob !== '*' && matches(glob, STAMP_KEY);
 }
 
 /**

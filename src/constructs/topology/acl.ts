@@ -1,4 +1,4 @@
-import { CONFIRM_CHANNEL, MARK_KEY, RESERVED_PREFIX } from '../../contract/agent-keys.js';
+import { CONFIRM_CHANNEL, RESERVED_PREFIX, STAMP_KEY } from '../../contract/agent-keys.js';
 import { MODULE_LOOKUPS } from '../../contract/users.js';
 import { ADMIN_USER, BACKUP_USER, VERIFICATION_USER } from '../../redis/internal-users.js';
 import type { AuthFacts } from '../agent/environment.js';
@@ -99,7 +99,7 @@ export function serverUsers(props: AclProps): string {
   return lines({
     default: defaultUserRules(defaultUser.servers, applicationPermissions({}, props)),
     agent: [
-      `~${MARK_KEY}`,
+      `~${STAMP_KEY}`,
       ...commands(
         'ping info multi exec set del eval bgsave acl|list acl|users acl|setuser config|get config|set',
         'client|setname client|no-evict client|list client|kill client|pause client|unpause',

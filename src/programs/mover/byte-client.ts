@@ -5,8 +5,8 @@ import type { Endpoint } from '../../redis/endpoint.js';
 import { keyCounts } from '../../redis/info.js';
 import { describe, type Failure, type Reply } from '../../redis/outcome.js';
 import { LIMITS } from '../../redis/parser.js';
+import { CHECKPOINT_KEY } from './checkpoint-signer.js';
 import { nullIfUnavailable } from './commands.js';
-import { MARKER_KEY } from './marker.js';
 
 /** Binary data as a string with one character for each byte, so that it can be compared and kept in a Set. */
 export type Bytes = string;
@@ -81,7 +81,7 @@ export class ByteClient extends RedisClient {
       // The caller may select another database between pages.
       await this.select(database);
       const [next, keys] = await this.ask<[string, Bytes[]]>('SCAN', cursor, 'COUNT', String(SCAN_COUNT));
-      yield keys.filter((key) => database !== 0 || key !== MARKER_KEY);
+      yield keys.filter((key) => database !== 0 || key !== CHECKPOINT_KEY);
       cursor = next;
     } while (cursor !== '0');
   }
@@ -131,7 +131,7 @@ export interface ExpiryCommand {
  * `PTTL`.
  */
 export async function expiryCommand(server: ByteClient): Promise<ExpiryCommand> {
-  const isExact = (await server.ask('PEXPIRETIME', MARKER_KEY).catch(nullIfUnavailable)) !== null;
+  const isExact = (await server.ask('PEXPIRETIME', CHECKPOINT_KEY).catch(nullIfUnavailable)) !== null;
   if (isExact) return { name: 'PEXPIRETIME', toTime: (reply) => reply };
   return { name: 'PTTL', toTime: (reply) => (reply < 0 ? reply : Date.now() + reply) };
 }

@@ -3,7 +3,7 @@ import type { Endpoint } from '../../redis/endpoint.js';
 import type { Reply } from '../../redis/outcome.js';
 import { PAYLOAD_FOOTER_BYTES } from '../replication/rdb/to-commands.js';
 import { ByteClient, type Bytes, bufferOf, expiryCommand } from './byte-client.js';
-import { MARKER_KEY } from './marker.js';
+import { CHECKPOINT_KEY } from './checkpoint-signer.js';
 
 /** How many keys to compare: a number of random keys from each side, or `all`. */
 export type CompareExtent = number | 'all';
@@ -98,7 +98,7 @@ async function* randomKeys(server: ByteClient, database: number, count: number):
   for (let left = count; left > 0; left -= CONCURRENT_KEYS) {
     const draws = Array.from({ length: Math.min(left, CONCURRENT_KEYS) }, () => server.ask<Bytes | null>('RANDOMKEY'));
     const keys = [...new Set(await Promise.all(draws))].filter(
-      (key): key is Bytes => key !== null && !seen.has(key) && key !== MARKER_KEY,
+      (key): key is Bytes => key !== null && !seen.has(key) && key !== CHECKPOINT_KEY,
     );
     for (const key of keys) seen.add(key);
     yield keys;

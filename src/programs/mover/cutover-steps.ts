@@ -4,11 +4,11 @@ import { hashesWithFieldTtls, type Info } from '../../redis/info.js';
 import type { Logger } from '../runtime/log.js';
 import { retry } from '../runtime/retry.js';
 import { type Task, withTimeout } from '../runtime/task.js';
+import { CHECKPOINT_KEY } from './checkpoint-signer.js';
 import { type CutoverState, type CutoverStep, type FinishedCutover, next, type StepResult } from './decide/cutover.js';
 import { committed, type ResolvedOwnership } from './decide/ownership.js';
 import type { StreamPosition } from './decide/sync-plan.js';
 import { pausingHold, type WriteHold, watchingHold } from './fence.js';
-import { MARKER_KEY } from './marker.js';
 import { Roles } from './roles.js';
 import { ServerConnection } from './side.js';
 import type { SyncSession } from './sync/session.js';
@@ -135,7 +135,7 @@ export class CutoverSteps {
     this.position = await this.session.follower.position();
   }
 
-  private async mark(): Promise<void> {
+  private async checkpoint(): Promise<void> {
     const { hold } = this.connected;
     const { position } = this;
     if (!position) throw new Error('The replication position of the copy is unknown.');
@@ -146,8 +146,8 @@ export class CutoverSteps {
     await query(
       hold.bypass,
       'SET',
-      MARKER_KEY,
-      this.rolesAfterCommit.marker.encode({ applied: position, clean: position }),
+      CHECKPOINT_KEY,
+      this.rolesAfterCommit.signer.encode({ applied: position, clean: position }),
     );
   }
 
@@ -172,7 +172,7 @@ export class CutoverSteps {
     const open = async (master: ServerConnection) => {
       await fence.lift(master);
       // This write also proves that the master accepts writes.
-      await master.ask('DEL', MARKER_KEY);
+      await master.ask('DEL', CHECKPOINT_KEY);
       return master.address;
     };
     const address = await retry(() => writer.onMaster(open), { delayMs: 5, timeoutMs: OPEN_TIMEOUT_MS });
@@ -251,11 +251,11 @@ async function assertSameKeyCounts(writer: ServerConnection, follower: ServerCon
 }
 
 async function countKeys(server: ServerConnection): Promise<{ info: Info; counts: Map<string, number> }> {
-  const [info, markerTtl] = await Promise.all([server.info('keyspace'), server.ask('TTL', MARKER_KEY)]);
+  const [info, checkpointTtl] = await Promise.all([server.info('keyspace'), server.ask('TTL', CHECKPOINT_KEY)]);
   const counts = new Map<string, number>();
   for (const [database, value] of info) {
     const [, keys = 0, expiring = 0] = /^keys=(\d+),expires=(\d+)/.exec(value) ?? [];
-    counts.set(database, Number(keys) - Number(expiring) - (database === 'db0' && markerTtl === -1 ? 1 : 0));
+    counts.set(database, Number(keys) - Number(expiring) - (database === 'db0' && checkpointTtl === -1 ? 1 : 0));
   }
   return { info, counts };
 }

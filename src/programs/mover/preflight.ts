@@ -8,10 +8,10 @@ import { checkCapacity, dataMemory, memoryProblem } from '../replication/preflig
 import { SourceLink } from '../replication/source-link.js';
 import type { Logger } from '../runtime/log.js';
 import { withTimeout } from '../runtime/task.js';
+import { CHECKPOINT_KEY } from './checkpoint-signer.js';
 import { clientAddresses } from './clients.js';
 import { type CompareExtent, compare, describeComparison } from './compare.js';
 import { whyNotFenceable } from './fence.js';
-import { MARKER_KEY } from './marker.js';
 import type { Roles } from './roles.js';
 import type { ServerConnection, SideConnection } from './side.js';
 import type { SyncSession } from './sync/session.js';
@@ -140,8 +140,8 @@ export async function* externalDump(external: SideConnection): AsyncGenerator<Bu
 }
 
 async function applicationKeys(master: ServerConnection): Promise<number> {
-  const hasMarker = Number(await master.ask('EXISTS', MARKER_KEY));
-  return totalKeys(await master.info('keyspace')) - hasMarker;
+  const hasCheckpoint = Number(await master.ask('EXISTS', CHECKPOINT_KEY));
+  return totalKeys(await master.info('keyspace')) - hasCheckpoint;
 }
 
 async function topologyKeys({ options }: Roles): Promise<number | undefined> {

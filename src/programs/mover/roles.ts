@@ -1,9 +1,9 @@
 import type { MigrationSide } from '../../contract/mover.js';
 import { hasCutOver, type Migration } from '../../contract/writer.js';
 import type { FeederOptions } from '../replication/feeder-settings.js';
+import { CHECKPOINT_KEY, CheckpointSigner } from './checkpoint-signer.js';
 import type { ResolvedOwnership } from './decide/ownership.js';
 import { Fence } from './fence.js';
-import { MARKER_KEY, Marker } from './marker.js';
 import { onEachServer, ServerConnection, type SideConnection } from './side.js';
 
 export interface MoverOptions extends FeederOptions {
@@ -35,9 +35,9 @@ export class Roles {
   }
 
   /** Signs and verifies the current copy's checkpoint, the position from which copying resumes. */
-  get marker(): Marker {
+  get signer(): CheckpointSigner {
     const { migration, term } = this.ownership.record;
-    return new Marker({ ...migration, term }, () => this.options.topology.password ?? '');
+    return new CheckpointSigner({ ...migration, term }, () => this.options.topology.password ?? '');
   }
 
   /**
@@ -56,8 +56,8 @@ export class Roles {
     await this.writer.onServers((server) => this.fence.lift(server));
     await this.writer.onMaster(async (master) => {
       // The key can also belong to another migration, or hold any value that an application has written.
-      const value = await master.ask('GET', MARKER_KEY).catch(() => null);
-      if (this.marker.isOwn(value)) await master.ask('DEL', MARKER_KEY);
+      const value = await master.ask('GET', CHECKPOINT_KEY).catch(() => null);
+      if (this.signer.isOwn(value)) await master.ask('DEL', CHECKPOINT_KEY);
     });
   }
 
@@ -76,7 +76,7 @@ export class Roles {
       for (const id of await this.fence.others(server)) await new Fence(id).lift(server);
     });
     // This write also proves that the master accepts writes.
-    await this.writer.onMaster((master) => master.ask('DEL', MARKER_KEY));
+    await this.writer.onMaster((master) => master.ask('DEL', CHECKPOINT_KEY));
   }
 
   /** Connects to the topology's servers without its Sentinels, which normally do not run while it is read-only. */

@@ -16,8 +16,8 @@ import { START_LIMIT } from './support/start.js';
 import { statusOf } from './support/status.js';
 
 const [RETURNING, LOST, STALE] = ['cache-0', 'cache-1', 'cache-2'];
-/** Long enough for the master's agent to write a position mark. */
-const MARK_WAIT_MS = 2500;
+/** Long enough for the master's agent to write a position stamp. */
+const STAMP_WAIT_MS = 2500;
 const SOON = { timeout: 120_000, interval: 2000 };
 const SET_ALL = "for i = 1, 1000 do redis.call('SET', 'key:' .. i, ARGV[1]) end";
 const COUNT_CURRENT = `local count = 0
@@ -46,11 +46,11 @@ it('the only current copy is kept, reported and restorable if its pod returns af
     const agents = new NodeAgents();
 
     await redis(RETURNING, 'EVAL', SET_ALL, '0', 'stale');
-    await sleep(MARK_WAIT_MS);
+    await sleep(STAMP_WAIT_MS);
     await kubectl.run(['delete', 'statefulset', 'cache', '--cascade=orphan']);
     await crash(deployment, agents, pods.slice(2));
     await redis(RETURNING, 'EVAL', SET_ALL, '0', 'current');
-    await sleep(MARK_WAIT_MS);
+    await sleep(STAMP_WAIT_MS);
     await crash(deployment, agents, pods.slice(0, 2));
     await kubectl.run(['delete', 'pvc', `data-${LOST}`], { timeout: 60_000 });
     const [servers] = deployment.manifest.ofKind('StatefulSet') as (KubeObject & { spec: object })[];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ApplicationUser } from '../../../src/constructs/auth/auth.js';
 import { applicationRules } from '../../../src/constructs/topology/acl.js';
-import { MARK_KEY } from '../../../src/contract/agent-keys.js';
+import { STAMP_KEY } from '../../../src/contract/agent-keys.js';
 import { INSTALLED, withServer } from '../../support/configured-server.js';
 
 const CONTROL = ['__sentinel__:hello', 'redis-sentinel:agent:confirm'];
@@ -43,16 +43,16 @@ describe.each(INSTALLED)('a listed user on $kind', (engine) => {
       expect(ask('ACL', 'DRYRUN', 'shop', 'PSUBSCRIBE', 'news:*')).toBe('OK');
     }));
 
-  it("can write every key except the agents' mark, also from a script", () =>
+  it("can write every key except the agents' stamp, also from a script", () =>
     withServer(engine, config, async ({ ask }) => {
       const write = (key: string) => [
         ask(...as('shop'), 'SET', key, '1'),
         ask(...as('shop'), 'GETSET', key, '2'),
         ask(...as('shop'), 'EVAL', 'return redis.call("SET", ARGV[1], "3")', '0', key),
       ];
-      for (const reply of write(MARK_KEY)) expect(reply).toMatch(/NOPERM|can't access|no permissions/i);
-      const prefixes = Array.from({ length: MARK_KEY.length }, (_, length) => MARK_KEY.slice(0, length));
-      for (const key of ['', 'order', 'r', 'redis-', `${MARK_KEY}s`])
+      for (const reply of write(STAMP_KEY)) expect(reply).toMatch(/NOPERM|can't access|no permissions/i);
+      const prefixes = Array.from({ length: STAMP_KEY.length }, (_, length) => STAMP_KEY.slice(0, length));
+      for (const key of ['', 'order', 'r', 'redis-', `${STAMP_KEY}s`])
         expect(write(key), key).toEqual(['OK', '1', 'OK']);
       for (const key of prefixes.flatMap((prefix) => [prefix, `${prefix}X`])) {
         expect(ask('ACL', 'DRYRUN', 'shop', 'INCR', key), key).toBe('OK');

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { listFiles } from '../../../src/programs/agent/storage/append-only.js';
 import { checkIncrements } from '../../../src/programs/agent/storage/increments.js';
-import { markCommands } from '../../../src/programs/agent/storage/marks.js';
+import { stampCommands } from '../../../src/programs/agent/storage/stamps.js';
 import { AOF_DIR } from '../../../src/redis/aof-manifest.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { temporary } from '../../support/agent/engine.js';
@@ -35,7 +35,7 @@ it.each(PROGRAMS)(
     }
     const write = (commands: readonly Command[]) => master.send([...commands, ['WAIT', '2', `${TIMEOUT_MS}`]]);
 
-    await write([...markCommands({ epoch: 1, offset: 1, id: 'own' }), ...LOGS.map((key) => ['PFADD', key, 'x'])]);
+    await write([...stampCommands({ epoch: 1, offset: 1, id: 'own' }), ...LOGS.map((key) => ['PFADD', key, 'x'])]);
     await reader.send(READS);
     const before = await other.position();
     expect(await reader.position()).toEqual(before);

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { newLocalUser, RoleChanger } from '../../../src/programs/agent/election/role-changer.js';
 import type { Engines } from '../../../src/programs/agent/loop/engines.js';
 import { Executor } from '../../../src/programs/agent/loop/executor.js';
-import { MARK_CHANGES } from '../../../src/programs/agent/replication/decide/maintenance.js';
+import { STAMP_CHANGES } from '../../../src/programs/agent/replication/decide/maintenance.js';
 import { SentinelOrders } from '../../../src/programs/agent/sentinel/sentinel-orders.js';
 import type { Order } from '../../../src/programs/agent/state/orders.js';
 import { readManifest } from '../../../src/programs/agent/storage/append-only.js';
@@ -44,7 +44,7 @@ function acting(hosts: readonly string[], askEveryMs = 20) {
     expire,
     { request: async () => {} },
     { beforeDiscard: async () => {}, beforeImport: async () => {} },
-    (writeMark) => writeMark(),
+    (writeStamp) => writeStamp(),
   );
   const ended = async (number: number) => {
     await until(() => results.map.has(number), `order ${number} ends`);
@@ -74,17 +74,17 @@ describe('orders to the local server', () => {
     expect(await ended(1)).toBe('done');
   });
 
-  it('pause writes, and unpause them while a mark is blocked', async () => {
+  it('pause writes, and unpause them while a stamp is blocked', async () => {
     const server = await startServer();
     const { actor, ended } = acting([server.host]);
     const waiting = async () =>
       Number(/blocked_clients:(\d+)/.exec(String(await server.redis('INFO', 'clients')))?.[1] ?? Number.NaN);
     actor.execute({ do: 'pause', ms: 60_000, drains: false, number: 1 });
     expect(await ended(1)).toBe('done');
-    actor.execute({ do: 'mark', epoch: 3, offset: 100 });
-    await until(async () => (await waiting()) > 0, 'the mark waits');
+    actor.execute({ do: 'stamp', epoch: 3, offset: 100 });
+    await until(async () => (await waiting()) > 0, 'the stamp waits');
     actor.execute({ do: 'unpause' });
-    await until(async () => (await waiting()) === 0, 'the mark is written');
+    await until(async () => (await waiting()) === 0, 'the stamp is written');
   });
 
   it("poll the server's role immediately after changing it", async () => {
@@ -104,24 +104,24 @@ describe('orders to the local server', () => {
   });
 });
 
-describe.each(['redis', 'valkey'])('the position mark on %s', (engine) => {
+describe.each(['redis', 'valkey'])('the position stamp on %s', (engine) => {
   const AOF = ['--appendonly', 'yes', '--appendfsync', 'always'];
 
-  /** Starts a server with an AOF, and returns helpers that write marks. */
-  async function marking() {
+  /** Starts a server with an AOF, and returns helpers that write stamps. */
+  async function stamping() {
     const server = await startServer({ engine }, ...AOF);
     const { actor } = acting([server.host]);
     const folder = join(server.dir, 'appendonlydir');
-    const order = (epoch: number, offset: number) => actor.execute({ do: 'mark', epoch, offset, id: 'own' });
-    const mark = async (epoch: number, offset: number) => {
+    const order = (epoch: number, offset: number) => actor.execute({ do: 'stamp', epoch, offset, id: 'own' });
+    const stamp = async (epoch: number, offset: number) => {
       order(epoch, offset);
       await until(async () => {
         const position = await positionIn(folder);
         return position?.epoch === epoch && position.offset === offset;
-      }, `the mark ${epoch}/${offset} is in the file`);
+      }, `the stamp ${epoch}/${offset} is in the file`);
     };
     const told = async (section: string) => String(await server.redis('INFO', section));
-    return { server, order, mark, told };
+    return { server, order, stamp, told };
   }
 
   async function positionIn(folder: string) {
@@ -130,33 +130,33 @@ describe.each(['redis', 'valkey'])('the position mark on %s', (engine) => {
   }
 
   it.skipIf(!hasEngine(engine))('is written to the AOF and leaves no key behind', async () => {
-    const { server, mark, told } = await marking();
-    await mark(3, 100);
-    await mark(3, 200);
-    // The mark must also work on a new connection.
+    const { server, stamp, told } = await stamping();
+    await stamp(3, 100);
+    await stamp(3, 200);
+    // The stamp must also work on a new connection.
     await server.redis('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
-    await mark(4, 300);
+    await stamp(4, 300);
     expect(await told('keyspace')).not.toContain('db');
   });
 
-  it.skipIf(!hasEngine(engine))('adds exactly MARK_CHANGES to the count of unsaved changes', async () => {
-    const { mark, told } = await marking();
-    await mark(3, 100);
+  it.skipIf(!hasEngine(engine))('adds exactly STAMP_CHANGES to the count of unsaved changes', async () => {
+    const { stamp, told } = await stamping();
+    await stamp(3, 100);
     const changes = async () => Number(/rdb_changes_since_last_save:(\d+)/.exec(await told('persistence'))?.[1]);
     const before = await changes();
-    await mark(3, 200);
-    expect((await changes()) - before).toBe(MARK_CHANGES);
+    await stamp(3, 200);
+    expect((await changes()) - before).toBe(STAMP_CHANGES);
   });
 
   it.skipIf(!hasEngine(engine))('is rejected atomically when maxmemory is reached', async () => {
-    const { server, order, mark, told } = await marking();
-    await mark(3, 100);
+    const { server, order, stamp, told } = await stamping();
+    await stamp(3, 100);
     await server.redis('CONFIG', 'SET', 'maxmemory', '1000');
     order(3, 200);
     await until(async () => (await told('errorstats')).includes('errorstat_EXECABORT'), 'it is refused');
     expect(await told('keyspace')).not.toContain('db');
     await server.redis('CONFIG', 'SET', 'maxmemory', '0');
-    await mark(3, 300);
+    await stamp(3, 300);
   });
 });
 

@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { MARK_KEY } from '../../../src/contract/agent-keys.js';
+import { STAMP_KEY } from '../../../src/contract/agent-keys.js';
 import { readChecksums, recordChecksums } from '../../../src/programs/agent/storage/increments.js';
 import { planSalvage } from '../../../src/programs/agent/storage/salvage-plan.js';
 import { stageFiles, useStagedFiles } from '../../../src/programs/agent/storage/staged-files.js';
@@ -169,7 +169,7 @@ describe('the checksums of a growing file', () => {
 
 describe('salvage', () => {
   const ID = '5f0c2b7e91d4a368';
-  const markWith = (value: string) => [['MULTI'], ['SET', MARK_KEY, value], ['DEL', MARK_KEY], ['EXEC']];
+  const stampWith = (value: string) => [['MULTI'], ['SET', STAMP_KEY, value], ['DEL', STAMP_KEY], ['EXEC']];
 
   async function salvaged(
     { volume, dir, folder }: Awaited<ReturnType<typeof written>>,
@@ -226,10 +226,10 @@ describe('salvage', () => {
   ])('with stopsAtDamage: %s, keeps %i keys of a file with a gap', async (stopsAtDamage, expected) => {
     const files = await written();
     const gapStart = statSync(files.increment).size;
-    const mark = markWith(`3/5000/${ID}`);
+    const stamp = stampWith(`3/5000/${ID}`);
     appendFileSync(
       files.increment,
-      `???${[['SET', 'lost', '1'], ['SET', 'also lost', '1'], ...mark, ['SET', 'kept', '1']].map(encode).join('')}`,
+      `???${[['SET', 'lost', '1'], ['SET', 'also lost', '1'], ...stamp, ['SET', 'kept', '1']].map(encode).join('')}`,
     );
     const { report, keys } = await salvaged(files, { id: ID, stopsAtDamage });
     expect(keys).toBe(expected);
@@ -240,19 +240,19 @@ describe('salvage', () => {
     const { increment, folder } = await written();
     const write = ['SET', 'key', 'value'];
     const size = encode(write).length;
-    const afterMark = encode(['DEL', MARK_KEY]).length;
-    const marks = ['3/5000', '3/900000', '4/100'].map((mark) => markWith(`${mark}/${ID}`));
-    const commands = marks.flatMap((mark) => [...mark, write, write]);
+    const afterStamp = encode(['DEL', STAMP_KEY]).length;
+    const stamps = ['3/5000', '3/900000', '4/100'].map((stamp) => stampWith(`${stamp}/${ID}`));
+    const commands = stamps.flatMap((stamp) => [...stamp, write, write]);
     const gap = `???${encode(write)}`;
     appendFileSync(increment, commands.map(encode).join('') + gap);
     const plan = await planSalvage({ format: 'append-only', path: folder }, ID, false);
     const counts = await plan.writesAfter([
-      { epoch: 3, offset: 5000, bytes: afterMark + size },
-      { epoch: 3, offset: 5000, bytes: afterMark + 3 * size, hasGap: true },
-      { epoch: 3, offset: 5000, bytes: afterMark + 3 * size },
+      { epoch: 3, offset: 5000, bytes: afterStamp + size },
+      { epoch: 3, offset: 5000, bytes: afterStamp + 3 * size, hasGap: true },
+      { epoch: 3, offset: 5000, bytes: afterStamp + 3 * size },
       { epoch: 3, offset: 6000, bytes: 0 },
-      { epoch: 4, offset: 100, bytes: afterMark },
-      { epoch: 4, offset: 200, bytes: afterMark },
+      { epoch: 4, offset: 100, bytes: afterStamp },
+      { epoch: 4, offset: 200, bytes: afterStamp },
     ]);
     expect(counts).toEqual([
       { bytes: 5 * size + gap.length, isExact: true },
@@ -267,11 +267,11 @@ describe('salvage', () => {
   it.each([
     ['commands', '', ID, 1002],
     ['a timestamp and commands', '#TS:1700000000\r\n', ID, 1002],
-    ['a mark of another data set and commands', markWith('3/4800/other').map(encode).join(''), ID, 1002],
-    ['a mark without an ID and commands', markWith('3/4800').map(encode).join(''), ID, 1002],
+    ['a stamp of another data set and commands', stampWith('3/4800/other').map(encode).join(''), ID, 1002],
+    ['a stamp without an ID and commands', stampWith('3/4800').map(encode).join(''), ID, 1002],
     [
-      'a mark without an ID and commands, on a volume without an ID',
-      markWith('3/4800').map(encode).join(''),
+      'a stamp without an ID and commands, on a volume without an ID',
+      stampWith('3/4800').map(encode).join(''),
       undefined,
       1001,
     ],
@@ -281,7 +281,7 @@ describe('salvage', () => {
     const hostile = [['ACL', 'SETUSER', 'intruder', 'on', 'nopass', '+@all'], ['FLUSHALL']].map(encode).join('');
     // The line break that ends the value also completes its last command.
     const value = `${'x'.repeat(100)}\r\n${forged}${hostile}`.slice(0, -2);
-    const commands = [['SET', 'upload', value], ...markWith(`3/5000/${ID}`), ['SET', 'kept', '1']];
+    const commands = [['SET', 'upload', value], ...stampWith(`3/5000/${ID}`), ['SET', 'kept', '1']];
     appendFileSync(files.increment, commands.map(encode).join(''));
     overwrite(files.increment, start, Buffer.alloc(64, 0xee));
     const { report, keys } = await salvaged(files, { id });

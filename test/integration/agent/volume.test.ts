@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { MARK_KEY } from '../../../src/contract/agent-keys.js';
+import { STAMP_KEY } from '../../../src/contract/agent-keys.js';
 import { noteSnapshot } from '../../../src/programs/agent/storage/restart-note.js';
 import { DataDirectory } from '../../../src/programs/agent/storage/volume.js';
 import { VolumeFacts } from '../../../src/programs/agent/storage/volume-writes.js';
@@ -48,7 +48,7 @@ describe('a volume', () => {
     expect(data).toMatchObject({ there: true, position: { epoch: 3, offset: 4711 } });
     expect(data.fault).toBeUndefined();
     const after = [
-      ['DEL', MARK_KEY],
+      ['DEL', STAMP_KEY],
       ['SET', 'after', 'mark'],
     ]
       .map(encode)

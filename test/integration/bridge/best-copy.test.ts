@@ -6,7 +6,7 @@ import type { BridgeCommand, BridgeEvent } from '../../../src/contract/site.js';
 import { headOf } from '../../support/feeder-client.js';
 import { commandFor } from '../topology/support/command.js';
 import { addKeys, keysOnServers } from '../topology/support/data.js';
-import { appendOnlyFile, untilMarked } from '../topology/support/volume.js';
+import { appendOnlyFile, untilStamped } from '../topology/support/volume.js';
 import { type Site, SOON, startSites } from './sites.js';
 
 const TIMEOUT = { timeout: 300_000 };
@@ -42,7 +42,7 @@ async function standbyWithStaleServer(): Promise<Site> {
   const master = await east.rehearsal.healthy();
   await addKeys(east.rehearsal, master, 'early', 1000);
   await untilStored(west, west.rehearsal.servers, 1001);
-  await untilMarked(west.rehearsal);
+  await untilStamped(west.rehearsal);
   await west.rehearsal.crashPod('cache-1');
   await addKeys(east.rehearsal, master, 'late', 1000);
   await untilStored(west, ['cache-2'], 2001);
@@ -61,7 +61,7 @@ it('a forced promotion salvages a damaged copy that loses less than the intact o
   const keys = Number(/elected with (\d+) keys, as announced/.exec(await promoteByForce(west))?.[1]);
   expect(keys).toBeGreaterThan(1001);
   const master = await west.rehearsal.healthy();
-  // The salvage resumes at the active site's next mark, which precedes these keys.
+  // The salvage resumes at the active site's next stamp, which precedes these keys.
   expect(await west.rehearsal.view.redis(master, 'KEYS', 'late:*')).toHaveLength(1000);
   expect(await keysOnServers(west.rehearsal)).toEqual([keys, keys, keys]);
 });

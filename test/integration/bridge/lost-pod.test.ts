@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/server/profile.js';
 import { headOf } from '../../support/feeder-client.js';
 import { keyCounts } from '../topology/support/receiving.js';
-import { onVolume, untilMarked } from '../topology/support/volume.js';
+import { onVolume, untilStamped } from '../topology/support/volume.js';
 import { SOON, startSites } from './sites.js';
 
 const TIMEOUT = { timeout: 300_000 };
@@ -99,7 +99,7 @@ it.for([
     const { rehearsal } = west;
     const behind = ['cache-1', 'cache-2'];
     await east.onMaster('SET', 'first', 'value');
-    await untilMarked(rehearsal);
+    await untilStamped(rehearsal);
     // The note is not flushed, so a power failure can leave an earlier one.
     const notePath = onVolume(rehearsal, 'cache-0', 'redis.received');
     await expect.poll(() => readFileSync(notePath, 'utf8'), SOON).toContain('offset');

@@ -1,7 +1,7 @@
 // @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
+import { CHECKPOINT_KEY } from '../../../src/programs/mover/checkpoint-signer.js';
 import { engineOf } from '../../../src/programs/replication/engine.js';
 import { queryInfo } from '../../../src/redis/client.js';
 import { differencesBetween, readContents } from '../../support/compare-servers.js';
@@ -20,7 +20,7 @@ const ENGINES = [...new Set([PROGRAMS[0] as Program, newest('redis'), newest('va
 async function expectEqual(replica: Reachable, copy: Reachable): Promise<void> {
   const [expected, actual] = await Promise.all([readContents(replica.endpoint), readContents(copy.endpoint)]);
   expect(expected.size).toBeGreaterThan(50);
-  expect(differencesBetween(expected, actual).filter((line) => !line.includes(MARKER_KEY))).toEqual([]);
+  expect(differencesBetween(expected, actual).filter((line) => !line.includes(CHECKPOINT_KEY))).toEqual([]);
 }
 
 async function blockWrites(server: PlainServer): Promise<void> {

@@ -13,7 +13,7 @@ const TIMEOUT_MS = 240_000;
 /** The commands that a cutover sends to the source, and the command with which a rollback opens it. */
 const PAUSE = /PAUSE\r\n\$4/;
 const FENCE = /-@write/;
-const MARK = /SET\r\n\$\d+\r\nredis-sentinel:mover:checkpoint/;
+const CHECKPOINT = /SET\r\n\$\d+\r\nredis-sentinel:mover:checkpoint/;
 const OPEN = /default\r\n\$7\r\n\+@write/;
 
 /** A source behind a link that can break, a topology, the real mover program, and an application that knows both sides. */
@@ -53,12 +53,12 @@ test(
       link.heal();
       mover.start();
     };
-    for (const command of [PAUSE, FENCE, MARK]) {
+    for (const command of [PAUSE, FENCE, CHECKPOINT]) {
       await killAt(command, 'target');
       await expectWriter('source');
     }
 
-    const trap = link.cutAt(MARK);
+    const trap = link.cutAt(CHECKPOINT);
     const cutover = cutOver('target');
     await trap;
     link.heal();
@@ -97,7 +97,7 @@ test('the cutover is undone if the source or the head is killed during the pause
   expect((await cutOver('target'))?.event).toBe('failed');
   await expectWriter('source');
 
-  const trap = link.cutAt(MARK, false);
+  const trap = link.cutAt(CHECKPOINT, false);
   const cutover = cutOver('target');
   await trap;
   await source.end();

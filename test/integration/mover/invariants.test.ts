@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
+import { CHECKPOINT_KEY } from '../../../src/programs/mover/checkpoint-signer.js';
 import { incarnationOf } from '../../support/feeder-client.js';
 import { freePort } from '../../support/free-port.js';
 import { Link } from './support/link.js';
@@ -36,7 +36,7 @@ test(
   async () => {
     const [source, rehearsal] = await Promise.all([server(), receivingTopology()]);
     const target = podOf(rehearsal);
-    await source.ask('MSET', 'first', '1', MARKER_KEY, 'copying');
+    await source.ask('MSET', 'first', '1', CHECKPOINT_KEY, 'copying');
     const before = await fingerprint(source);
     (await new RunningMover(rehearsal, source).until('following')).stop();
     const migration = await new RunningMover(rehearsal, source).until('following');

@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, test } from 'vitest';
-import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
+import { CHECKPOINT_KEY } from '../../../src/programs/mover/checkpoint-signer.js';
 import { differences } from '../../support/compare-servers.js';
 import { Application } from './support/application.js';
 import { fillWithAll } from './support/contents.js';
@@ -51,9 +51,9 @@ test(
     migration.stop();
     expect(await application.lostOn(target)).toEqual([]);
     expect(await acceptsWrites(source)).toBe(false);
-    expect((await differences(source.endpoint, target.endpoint)).filter((line) => !line.includes(MARKER_KEY))).toEqual(
-      [],
-    );
+    expect(
+      (await differences(source.endpoint, target.endpoint)).filter((line) => !line.includes(CHECKPOINT_KEY)),
+    ).toEqual([]);
   },
   TIMEOUT_MS,
 );

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Profile } from '../../../src/constructs/server/profile.js';
-import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
+import { CHECKPOINT_KEY } from '../../../src/programs/mover/checkpoint-signer.js';
 import { query } from '../../../src/redis/client.js';
 import { differences } from '../../support/compare-servers.js';
 import { WITH_MOVER_USER } from '../../support/feeder-client.js';
@@ -58,7 +58,7 @@ test('a cutover, a rollback and a second cutover lose nothing, and restore only 
 
   await migration.cutOver();
   expect(await application.lostOn(target)).toEqual([]);
-  expect(await target.ask('EXISTS', MARKER_KEY)).toBe(0);
+  expect(await target.ask('EXISTS', CHECKPOINT_KEY)).toBe(0);
 });
 
 test('a topology migrates out across a failover and back', {

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
+import { CHECKPOINT_KEY } from '../../../src/programs/mover/checkpoint-signer.js';
 import { type MoverOptions, Roles } from '../../../src/programs/mover/roles.js';
 import { startOutbound } from '../../../src/programs/mover/sync/outbound.js';
 import { Task } from '../../../src/programs/runtime/task.js';
@@ -63,9 +63,9 @@ async function copy(
 }
 
 async function expectSame(source: PlainServer, target: PlainServer): Promise<void> {
-  expect((await differences(source.endpoint, target.endpoint)).filter((line) => !line.includes(MARKER_KEY))).toEqual(
-    [],
-  );
+  expect(
+    (await differences(source.endpoint, target.endpoint)).filter((line) => !line.includes(CHECKPOINT_KEY)),
+  ).toEqual([]);
 }
 
 test.each(PROGRAMS.flatMap((from) => PROGRAMS.map((to) => ({ from, to }))))(
@@ -81,7 +81,7 @@ test.each(PROGRAMS.flatMap((from) => PROGRAMS.map((to) => ({ from, to }))))(
     await source.lua("r('SET', 'large', string.rep('x', 6000000))");
     await caughtUp();
     await expectSame(source, target);
-    expect(await target.lua(`r('SELECT', 1) return r('EXISTS', '${MARKER_KEY}')`)).toBe(0);
+    expect(await target.lua(`r('SELECT', 1) return r('EXISTS', '${CHECKPOINT_KEY}')`)).toBe(0);
   },
 );
 
@@ -177,14 +177,14 @@ test('applies each write once while the target crashes, and while two movers run
   await expectSame(source, target);
 });
 
-test('a marker is worthless unless it was signed for this migration and term', async () => {
+test('a checkpoint is worthless unless it was signed for this migration and term', async () => {
   const [source, target] = await Promise.all([server(), server()]);
   const term = 4;
   await source.ask('SET', 'key', 'source');
   const scratch = await server();
   (await copy(source, scratch, { isDiscarded: true, term })).task.stop();
-  const genuine = String(await scratch.ask('GET', MARKER_KEY));
-  const cases: [marker: string, options: CopyOptions][] = [
+  const genuine = String(await scratch.ask('GET', CHECKPOINT_KEY));
+  const cases: [checkpointValue: string, options: CopyOptions][] = [
     ['copying', { term }],
     [genuine.replace(/"offset":\d+/, '"offset":1'), { term }],
     [genuine, { term: 7 }],
@@ -192,8 +192,8 @@ test('a marker is worthless unless it was signed for this migration and term', a
     [genuine, { term, external: 'another address' }],
     [genuine, { term, password: 'another password' }],
   ];
-  for (const [marker, options] of cases) {
-    await target.ask('MSET', 'key', 'target', MARKER_KEY, marker);
+  for (const [checkpointValue, options] of cases) {
+    await target.ask('MSET', 'key', 'target', CHECKPOINT_KEY, checkpointValue);
     await expect(copy(source, target, options)).rejects.toThrow('was left unchanged');
     expect([await target.ask('GET', 'key'), await acceptsWrites(target)]).toEqual(['target', true]);
   }
@@ -216,7 +216,7 @@ test.each([
   await expectSame(source, target);
 });
 
-test('a server that has restarted without its marker is not fenced again', async () => {
+test('a server that has restarted without its checkpoint is not fenced again', async () => {
   const [source, target] = await Promise.all([server(), server()]);
   const { monitor } = await copy(source, target, { term: 1, isDiscarded: true });
   await target.ask('ACL', 'SETUSER', 'default', '+@write');

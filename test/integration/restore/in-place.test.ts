@@ -134,7 +134,7 @@ describe('an in-place restore', () => {
     expect(await keysInKeptFiles(rehearsal, master)).toBe(OLD_KEYS);
   });
 
-  it('is not undone by a server that has missed it, if no other file has a mark', { tags: 'long' }, async () => {
+  it('is not undone by a server that has missed it, if no other file has a stamp', { tags: 'long' }, async () => {
     const [{ rehearsal, master: absent }, backup] = await Promise.all([
       withOldData({ profile: Profile.ASYNC }),
       backupWithKeys(2),

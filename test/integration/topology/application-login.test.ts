@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { discoveryOf } from '../../../src/cli/rehearse/view.js';
-import { MARK_KEY } from '../../../src/contract/agent-keys.js';
+import { STAMP_KEY } from '../../../src/contract/agent-keys.js';
 import { SENTINEL_PORT } from '../../../src/contract/ports.js';
 import { Auth, Engine, Profile, type RedisSentinelProps, SentinelAuth } from '../../../src/index.js';
 import { hashOf } from '../../../src/programs/agent/secrets/passwords.js';
@@ -31,7 +31,7 @@ const DATA_COMMANDS = [
 const ADMINISTRATIVE = [
   ...['CONFIG SET notify-keyspace-events Ex', 'CONFIG GET masterauth', 'ACL SETUSER default +@all', 'ACL LIST'],
   ...['REPLICAOF NO ONE', 'FAILOVER', 'PSYNC ? -1', 'REPLCONF listening-port 1', 'SHUTDOWN', 'CLIENT PAUSE 1'],
-  ...['CLIENT KILL TYPE replica', 'MIGRATE 127.0.0.1 1 a 0 1', 'PUBLISH __sentinel__:hello x', `SET ${MARK_KEY} 1`],
+  ...['CLIENT KILL TYPE replica', 'MIGRATE 127.0.0.1 1 a 0 1', 'PUBLISH __sentinel__:hello x', `SET ${STAMP_KEY} 1`],
 ];
 /** Redis can lose later changes to a field with a TTL. */
 const FIELD_TTLS = ['HEXPIRE h 9 FIELDS 1 f', 'HPEXPIREAT h 9 FIELDS 1 f', 'HSETEX h EX 9 FIELDS 1 f v'];

@@ -73,7 +73,7 @@ it('resyncs a replica that crashes while loading its AOF', async () => {
 
 it('treats a last master with a damaged AOF as having lost its data after a full outage', async () => {
   const { rehearsal, master } = await withBases(SOON);
-  await sleep(1500); // Wait for a mark after the last write.
+  await sleep(1500); // Wait for a stamp after the last write.
   await crashAll(rehearsal);
   cut(appendOnlyFile(rehearsal, master, 'base'), (size) => Math.floor(size / 2));
   rehearsal.start();

@@ -19,7 +19,7 @@ async function writeAfterFailover(rehearsal: Rehearsal, former: string) {
   const master = await rehearsal.masterOtherThan(former);
   const replica = rehearsal.servers.find((pod) => pod !== former && pod !== master) as string;
   await rehearsal.until(() => writeTo(rehearsal, master, VALUES, [replica]).then(() => true), 'writes are refused');
-  await sleep(2500); // Wait for a mark in the replica's file.
+  await sleep(2500); // Wait for a stamp in the replica's file.
   return { master, replica };
 }
 

@@ -101,7 +101,7 @@ it.runIf(canDropPackets())(
     const lost = rehearsal.servers.find((pod) => pod !== stale && pod !== current) as string;
     const writes = valuesOf('late', 1, 1000, 'first');
     await rehearsal.until(() => writeTo(rehearsal, current, writes).then(() => true), 'the new master refuses writes');
-    await sleep(2500); // Wait for a mark.
+    await sleep(2500); // Wait for a stamp.
     await crashAll(rehearsal);
     rehearsal.loseVolume(lost);
 

@@ -31,7 +31,7 @@ it('a crash, a planned stop and a full outage leave only covered copies', async 
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const write = async (prefix: string) => {
     await addKeys(rehearsal, await rehearsal.healthy(), prefix, 10, rehearsal.servers);
-    await sleep(2500); // Wait for a mark.
+    await sleep(2500); // Wait for a stamp.
   };
   await write('a');
   rehearsal.killServer(master);

@@ -11,7 +11,7 @@ it('promotes another server after the timeout if the last master dies permanentl
   await populate(rehearsal, master, 5000);
   await rewrite(rehearsal, master);
   await fill(rehearsal, master);
-  await sleep(1500); // Wait for a mark after the last write.
+  await sleep(1500); // Wait for a stamp after the last write.
   await crashAll(rehearsal);
   // Loading 5,000 keys at 10 ms each takes much longer than the other pods' startup. The server handles requests every
   // few keys.

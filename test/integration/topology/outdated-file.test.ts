@@ -17,7 +17,7 @@ it('durable loses nothing if all pods crash before a replica has persisted its f
   const noted = () => existsSync(onVolume(rehearsal, copied, 'redis.outdated'));
   await rehearsal.until(() => !noted(), 'the first copy is not written');
   await fill(rehearsal, master);
-  // Wait for position marks.
+  // Wait for position stamps.
   await sleep(3000);
 
   // A restarted replica always needs a full sync. Writing it to the AOF then takes 0.2 s for each of the 100 keys.

@@ -19,7 +19,7 @@ import { keysInKept } from './support/kept-keys.js';
 import { acknowledged, switchOver } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { evaluated } from './support/status.js';
-import { keptFolders, onVolume, untilCompared, untilMarked, untilOnDisk } from './support/volume.js';
+import { keptFolders, onVolume, untilCompared, untilOnDisk, untilStamped } from './support/volume.js';
 
 const RESTARTS = Number(process.env.RESTARTS ?? 2);
 const LONG = { tags: 'long', timeout: 120_000 + RESTARTS * 30_000 };
@@ -215,9 +215,9 @@ it.for([
   ['after four switchovers', true],
 ])('reports the copy of an idle replica with lost writes that returns %s', LONG, async ([, isLate]) => {
   const { rehearsal, master, replica, other } = await started(ASYNC);
-  await untilMarked(rehearsal);
+  await untilStamped(rehearsal);
   await writeWithout(rehearsal, master, replica, other);
-  await sleep(2500); // Wait for a mark.
+  await sleep(2500); // Wait for a stamp.
   await rehearsal.deletePod(replica);
   await rehearsal.crashPod(master);
   rehearsal.loseVolume(master);
@@ -236,8 +236,8 @@ it.for<[string, RedisSentinelProps]>([
 ])('reports the copy of a replica whose lost writes follow a larger message: %s', LONG, async ([, props], { skip }) => {
   skip(props.engine !== undefined && !hasEngine('valkey'), 'Valkey is not installed');
   const { rehearsal, master, replica, other } = await started(props);
-  await untilMarked(rehearsal);
-  // No mark follows, so the files do not show that the message has advanced the offset.
+  await untilStamped(rehearsal);
+  // No stamp follows, so the files do not show that the message has advanced the offset.
   rehearsal.signalAgent(master, 'SIGSTOP');
   await rehearsal.view.redis(master, 'PUBLISH', 'events', 'm'.repeat(100_000));
   await addKeys(rehearsal, master, 'shared', 1, [replica, other]);
@@ -260,7 +260,7 @@ it.for<[string, RedisSentinelProps]>([
 ])('SENTINEL FAILOVER on an idle topology reports no copy: %s', LONG, async ([, props], { skip }) => {
   skip(props.engine !== undefined && !hasEngine('valkey'), 'Valkey is not installed');
   const { rehearsal, master } = await started(props);
-  await untilMarked(rehearsal);
+  await untilStamped(rehearsal);
   await failOver(rehearsal, master);
   expect(await reportedCopies(rehearsal)).toEqual([]);
 });

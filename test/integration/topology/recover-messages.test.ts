@@ -13,7 +13,7 @@ import { addKeys, keysOnServers, rewrite } from './support/data.js';
 import { switchOver } from './support/master-terms.js';
 import { untilStored } from './support/receiving.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { appendOnlyFile, cut, damageLastWrites, onVolume, untilMarked } from './support/volume.js';
+import { appendOnlyFile, cut, damageLastWrites, onVolume, untilStamped } from './support/volume.js';
 
 const TIMEOUT = { timeout: 240_000 };
 const DAMAGED = ['cache-0', 'cache-1'];
@@ -26,7 +26,7 @@ async function filled(profile: Profile) {
   await addKeys(rehearsal, master, 'old', 500, rehearsal.servers);
   for (const pod of rehearsal.servers) await rewrite(rehearsal, pod);
   await addKeys(rehearsal, master, 'recent', 500, rehearsal.servers);
-  await untilMarked(rehearsal);
+  await untilStamped(rehearsal);
   return { rehearsal, master };
 }
 
@@ -45,7 +45,7 @@ function zeroBlock(rehearsal: Rehearsal, pod: string): void {
 }
 
 async function recoverFrom(rehearsal: Rehearsal, damage: typeof truncateBase) {
-  await sleep(2500); // Wait for a mark, and for the checksums.
+  await sleep(2500); // Wait for a stamp, and for the checksums.
   await crashAll(rehearsal);
   for (const pod of DAMAGED) damage(rehearsal, pod);
   rehearsal.start();
@@ -71,7 +71,7 @@ it.each([
   await rehearsal.crashPod(INTACT);
   await publishAndWrite(rehearsal, master);
   if (hasSwitchover) {
-    await sleep(2500); // Wait for a mark.
+    await sleep(2500); // Wait for a stamp.
     await switchOver(rehearsal, master, 'cache-1');
   }
   const { stdout, stderr } = await recoverFrom(rehearsal, damage);
@@ -79,7 +79,7 @@ it.each([
   expect(stdout).toMatch(/^cache-2 .* later writes of cache-[01] \(about [\d.]+ (B|KiB)\)$/m);
 });
 
-it('recommends no server if a rewrite has removed the marks that the copies had in common', TIMEOUT, async () => {
+it('recommends no server if a rewrite has removed the stamps that the copies had in common', TIMEOUT, async () => {
   const { rehearsal, master } = await filled(Profile.ASYNC);
   await rehearsal.crashPod(INTACT);
   await publishAndWrite(rehearsal, master);

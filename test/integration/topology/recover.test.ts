@@ -158,7 +158,7 @@ it('admits a new volume while another pod is missing', TIMEOUT, async () => {
   await rehearsal.until(() => rehearsal.ready('cache-1'), 'cache-1 does not sync');
 });
 
-it('recommends the only copy with keys if all files have lost their marks', TIMEOUT, async () => {
+it('recommends the only copy with keys if all files have lost their stamps', TIMEOUT, async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.ASYNC });
   await addKeys(rehearsal, master, 'old', 100, rehearsal.servers);
   await sleep(1000); // Wait until the replicas have written their first files.
@@ -182,10 +182,10 @@ it('prefers a damaged copy with the last updates to an intact one with more keys
   const counters = (round: number) => valuesOf('counter', 1, 1000, `round ${round}`);
   await untilStored(rehearsal, 0);
   await writeTo(rehearsal, master, { ...valuesOf('constant', 1, 1000, 'first'), ...counters(0) }, servers);
-  await sleep(2500); // Wait for a mark.
+  await sleep(2500); // Wait for a stamp.
   await rehearsal.crashPod('cache-2');
   for (let round = 1; round <= 20; round++) await writeTo(rehearsal, master, counters(round));
-  await sleep(2500); // Wait for a mark.
+  await sleep(2500); // Wait for a stamp.
   await crashAll(rehearsal);
   rehearsal.loseVolume('cache-0');
   damageLastWrites(appendOnlyFile(rehearsal, 'cache-1', 'incr'), 'round 0');

@@ -29,9 +29,9 @@ async function started(props: RedisSentinelProps = DURABLE, mebibytes = 0) {
   await writeFiller(rehearsal, master, mebibytes);
   await fill(rehearsal, master);
   const [replica, other] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
-  // The first mark can follow a full sync by a second. Until then, a replica's file proves nothing in an election.
-  const hasMark = (pod: string) => readFileSync(appendOnlyFile(rehearsal, pod, 'incr')).includes('agent:mark');
-  await rehearsal.until(() => [replica, other].every(hasMark), 'no mark reaches the replicas');
+  // The first stamp can follow a full sync by a second. Until then, a replica's file proves nothing in an election.
+  const hasStamp = (pod: string) => readFileSync(appendOnlyFile(rehearsal, pod, 'incr')).includes('agent:mark');
+  await rehearsal.until(() => [replica, other].every(hasStamp), 'no stamp reaches the replicas');
   return { rehearsal, master, replica, other };
 }
 
@@ -287,7 +287,7 @@ it.for([
     const [heir, lost] = role === 'master' ? [master, replica] : [replica, master];
     await rehearsal.crashPod(other);
     await rehearsal.view.redis(master, 'SET', 'late', 'yes');
-    await sleep(2500); // Wait for a mark.
+    await sleep(2500); // Wait for a stamp.
     await crashAll(rehearsal);
     // This master is too slow to finish a sync.
     rehearsal.start([lost], ['rdb-key-save-delay 1000000']);

@@ -23,20 +23,20 @@ const EARLY = valuesOf('key', 1, 1000, 'early');
 /** The writes that the stale server misses. They leave the number of keys as it is. */
 const MISSED = valuesOf('key', 1, 1000, 'missed');
 const SINCE_RECOVERY = valuesOf('new', 1, 10, 'recovered');
-const MARK_WAIT_MS = 2500;
+const STAMP_WAIT_MS = 2500;
 const LONG_AGO_MS = 13_000;
 
 /** Makes one server miss writes and switchovers, stops all pods, and starts two of them. One has a new volume. */
 async function loseCurrentCopies(rehearsal: Rehearsal, switchovers = 0): Promise<void> {
   await untilStored(rehearsal, 0);
   await writeTo(rehearsal, RETURNING, EARLY, rehearsal.servers);
-  await sleep(MARK_WAIT_MS);
+  await sleep(STAMP_WAIT_MS);
   await rehearsal.crashPod(STALE);
   let [master, replica] = [RETURNING, LOST];
   for (let done = 0; done < switchovers; done++, [master, replica] = [replica, master])
     await switchOver(rehearsal, master, replica);
   await writeTo(rehearsal, master, MISSED, [replica]);
-  await sleep(MARK_WAIT_MS);
+  await sleep(STAMP_WAIT_MS);
   await crashAll(rehearsal);
   rehearsal.loseVolume(LOST);
   await Promise.all([LOST, STALE].map((pod) => startAgentFirst(rehearsal, pod)));
@@ -100,7 +100,7 @@ it.runIf(canDropPackets()).each([
   onTestFinished(() => network.close());
   rehearsal.start();
   await writeTo(rehearsal, await rehearsal.healthy(), EARLY, rehearsal.servers);
-  await sleep(MARK_WAIT_MS);
+  await sleep(STAMP_WAIT_MS);
   if (agentDownMs) await rehearsal.container(RETURNING, 'agent').terminate(0);
   // Messages raise the offset of the stale server by more than the size of the writes that it misses.
   if (agentDownMs === LONG_AGO_MS) await rehearsal.view.redis(RETURNING, 'PUBLISH', 'channel', 'x'.repeat(100_000));

@@ -28,7 +28,7 @@ describe.each(['redis', 'valkey'] as const)('a stock %s server', (engine) => {
       const replica = rehearsal.servers.find((pod) => pod !== master) as string;
       const outside = await replicaOutside(rehearsal, replica);
       await fill(rehearsal, master);
-      await marked(rehearsal, master);
+      await stamped(rehearsal, master);
       await takesFiles(rehearsal, master, replica);
       await rehearsal.until(
         async () => Number(await outside.redis('EXISTS', ...KEYS)) === ALL,
@@ -73,9 +73,9 @@ async function takesFiles(rehearsal: Rehearsal, master: string, pod: string): Pr
   );
   await rehearsal.view.redis(pod, 'SAVE');
   await rewrite(rehearsal, pod);
-  // Write something to the incremental file. Without writes, the next mark would take 10 s.
+  // Write something to the incremental file. Without writes, the next stamp would take 10 s.
   await fill(rehearsal, master);
-  await marked(rehearsal, pod);
+  await stamped(rehearsal, pod);
   for (const [name, ...args] of [['dump.rdb'], ['appendonlydir', '--appendonly', 'yes']] as const) {
     const dir = temporary();
     cpSync(onVolume(rehearsal, pod, 'redis', name), join(dir, name), { recursive: true });
@@ -90,8 +90,8 @@ async function holds(server: EngineServer): Promise<number> {
   return Number(await server.redis('EXISTS', ...KEYS));
 }
 
-/** Waits until a pod's AOF contains a position mark. */
-async function marked(rehearsal: Rehearsal, pod: string): Promise<void> {
-  const hasMark = () => readFileSync(appendOnlyFile(rehearsal, pod, 'incr'), 'latin1').includes('agent:mark');
-  await rehearsal.until(hasMark, `no mark reaches ${pod}`);
+/** Waits until a pod's AOF contains a position stamp. */
+async function stamped(rehearsal: Rehearsal, pod: string): Promise<void> {
+  const hasStamp = () => readFileSync(appendOnlyFile(rehearsal, pod, 'incr'), 'latin1').includes('agent:mark');
+  await rehearsal.until(hasStamp, `no stamp reaches ${pod}`);
 }

@@ -14,7 +14,7 @@
  *   SERVING_EPOCHS   the last epoch that has clients and replicas, 1 or 2. A later epoch ends with its promotion
  *   RELAY_FSYNC      1 if a master may replicate a write before its relay has fsynced that write
  *   CLEAN_READS      1 if a read may also be released by the agents' terms
- *   WRITES, READS, MARKS, CRASHES, CUT_SYNCS, LOST_VOLUMES, SHORTENED_FILES, PLANNED_STOPS
+ *   WRITES, READS, STAMPS, CRASHES, CUT_SYNCS, LOST_VOLUMES, SHORTENED_FILES, PLANNED_STOPS
  *                    how often each of these may happen
  *
  * Each WITHOUT_ flag removes one rule, and must make an assertion fail. If a configuration without such a flag
@@ -31,11 +31,11 @@
 #define IS_SCALING (SIZE != NEW_SIZE)
 
 /*
- * Data is a set of log entries, one bit each. An epoch has three optional entries: a write, a mark, and another write.
+ * Data is a set of log entries, one bit each. An epoch has three optional entries: a write, a stamp, and another write.
  * Later entries have higher bits, so within one replication stream the set's numeric value serves as the offset.
  */
 #define firstEntry(epoch) (3 * ((epoch) - 1))
-#define markEntry(epoch) (firstEntry(epoch) + 1)
+#define stampEntry(epoch) (firstEntry(epoch) + 1)
 #define lastEntry(epoch) (firstEntry(epoch) + 2)
 #define upTo(data, entry) ((data) & (bitOf((entry) + 1) - 1))
 #define lowestBit(set) ((set) & -(set))
@@ -48,7 +48,7 @@ typedef Position {
   byte maxEpoch;        /* The upper bound: the server has confirmed no write of a later epoch. */
   bool wasMaster, mayHaveLostWrites;
   byte stream, offset;  /* The replication ID and offset. 0 if the server has not synced since its start. */
-  byte mark, bytes      /* The epoch of the file's last mark or 0, and the number of entries after that mark. */
+  byte stamp, bytes      /* The epoch of the file's last stamp or 0, and the number of entries after that stamp. */
 }
 
 mtype = { sealed, follower, leader };
@@ -65,7 +65,7 @@ typedef Pod {
 
   /* The append-only file. */
   bool hasFile, isShortened;
-  byte file, fileMark;
+  byte file, fileStamp;
   byte unflushed;       /* The entries of `file` that a power cut removes. */
 
   /* The snapshot of a planned stop, and its replication ID. The ID is 0 if there is no usable snapshot. */
@@ -108,7 +108,7 @@ byte confirmers[6];     /* By entry. A confirmation is never withdrawn, because 
 /* The read whose reply the relay is holding. */
 byte readEpoch, readResult, readConfirmers, readWitnesses, acknowledgedBeforeRead;
 
-byte writes, reads, marks, crashes, cutSyncs, lostVolumes, shortenedFiles, plannedStops;
+byte writes, reads, stamps, crashes, cutSyncs, lostVolumes, shortenedFiles, plannedStops;
 bool hasStarted;
 
 /* Temporary values within one action. */
@@ -140,29 +140,29 @@ inline checkOneMasterPerEpoch() { assert(terms[ballotEpoch].master == NONE) }
 
 /* ---- Positions (position.ts and local-position.ts) ---- */
 
-#define isFileAtLeast(a, b) (a.mark > b.mark || (a.mark == b.mark && a.bytes >= b.bytes))
+#define isFileAtLeast(a, b) (a.stamp > b.stamp || (a.stamp == b.stamp && a.bytes >= b.bytes))
 
 #define covers(a, b) \
   (a.stream && a.stream == b.stream -> a.offset >= b.offset : \
   (b.maxEpoch == 0                  -> true : \
   (a.epoch != b.maxEpoch            -> a.epoch > b.maxEpoch : \
   (a.wasMaster || b.wasMaster       -> a.wasMaster && !a.mayHaveLostWrites : \
-                                       a.mark == a.epoch && b.mark && !b.mayHaveLostWrites && isFileAtLeast(a, b)))))
+                                       a.stamp == a.epoch && b.stamp && !b.mayHaveLostWrites && isFileAtLeast(a, b)))))
 
 #define stillHolds(a, b) \
   (b.stream -> a.stream == b.stream && a.offset >= b.offset : \
                (a.epoch == b.epoch && a.wasMaster == b.wasMaster || \
-                b.wasMaster && b.mark && a.epoch && a.maxEpoch > b.maxEpoch) && isFileAtLeast(a, b))
+                b.wasMaster && b.stamp && a.epoch && a.maxEpoch > b.maxEpoch) && isFileAtLeast(a, b))
 
 inline copy(to, from) {
   to.epoch = from.epoch; to.maxEpoch = from.maxEpoch; to.wasMaster = from.wasMaster;
   to.mayHaveLostWrites = from.mayHaveLostWrites;
-  to.stream = from.stream; to.offset = from.offset; to.mark = from.mark; to.bytes = from.bytes
+  to.stream = from.stream; to.offset = from.offset; to.stamp = from.stamp; to.bytes = from.bytes
 }
 
 inline scanFile() {
-  here.mark = (my.fileMark <= my.term -> my.fileMark : 0);
-  here.bytes = (here.mark -> count(my.file >> (markEntry(here.mark) + 1)) : 0)
+  here.stamp = (my.fileStamp <= my.term -> my.fileStamp : 0);
+  here.bytes = (here.stamp -> count(my.file >> (stampEntry(here.stamp) + 1)) : 0)
 }
 
 /* Rule 4. A partial resync changes the replication ID before the replica has the writes that it had missed. */
@@ -183,8 +183,8 @@ inline findPosition() {
     scanFile();
     /* Rule 9. */
     here.mayHaveLostWrites = my.isShortened && !WITHOUT_RECORDED_REPAIR;
-    here.wasMaster = here.wasMaster && (!here.mayHaveLostWrites || here.mark == my.term);
-    here.epoch = (!my.hasFile -> 0 : (here.wasMaster -> my.term : max(here.mark, 1)))
+    here.wasMaster = here.wasMaster && (!here.mayHaveLostWrites || here.stamp == my.term);
+    here.epoch = (!my.hasFile -> 0 : (here.wasMaster -> my.term : max(here.stamp, 1)))
   :: else -> here.epoch = my.term; here.stream = my.replicationId; here.offset = my.memory
   fi;
   if
@@ -211,7 +211,7 @@ inline findPosition() {
 inline confirm(epoch) {
   for (i : firstEntry(epoch) .. lastEntry(epoch)) {
     if
-    :: i != markEntry(epoch) && (my.memory & bitOf(i)) && (my.isOnDisk || WITHOUT_FSYNC) && !(my.unflushed & bitOf(i)) ->
+    :: i != stampEntry(epoch) && (my.memory & bitOf(i)) && (my.isOnDisk || WITHOUT_FSYNC) && !(my.unflushed & bitOf(i)) ->
       confirmers[i] = confirmers[i] | bitOf(me);
       if
       :: isMajority(confirmers[i], terms[epoch].size) && hasMaster(confirmers[i], epoch) ->
@@ -238,8 +238,8 @@ inline append(entryBit, epoch) {
   if
   :: my.isOnDisk ->
     my.file = my.memory; discardSnapshot();
-    my.unflushed = (RELAY_FSYNC && my.role == leader && received != bitOf(markEntry(epoch)) -> my.unflushed | received : 0);
-    my.fileMark = (received == bitOf(markEntry(1)) -> 1 : (received == bitOf(markEntry(2)) -> 2 : my.fileMark))
+    my.unflushed = (RELAY_FSYNC && my.role == leader && received != bitOf(stampEntry(epoch)) -> my.unflushed | received : 0);
+    my.fileStamp = (received == bitOf(stampEntry(1)) -> 1 : (received == bitOf(stampEntry(2)) -> 2 : my.fileStamp))
   :: else
   fi;
   printf("server %d appends the entry %d\n", me, received);
@@ -254,9 +254,9 @@ inline forgetJoin() {
   fi
 }
 
-/* The rewritten file has no mark. */
+/* The rewritten file has no stamp. */
 inline rewriteFile() {
-  my.isOnDisk = true; my.hasFile = true; my.isShortened = false; my.file = my.memory; my.fileMark = 0;
+  my.isOnDisk = true; my.hasFile = true; my.isShortened = false; my.file = my.memory; my.fileStamp = 0;
   my.unflushed = 0; discardSnapshot()
 }
 
@@ -289,7 +289,7 @@ active [SERVERS] proctype Master() {
     }
   :: d_step { CLEAN_READS && terms[readEpoch].master == me && isClean && isWitnessed -> releaseRead() }
   :: d_step { writes < WRITES && canAppend(firstEntry(my.term)) -> writes++; append(bitOf(firstEntry(my.term)), my.term) }
-  :: d_step { marks < MARKS && canAppend(markEntry(my.term)) -> marks++; append(bitOf(markEntry(my.term)), my.term) }
+  :: d_step { stamps < STAMPS && canAppend(stampEntry(my.term)) -> stamps++; append(bitOf(stampEntry(my.term)), my.term) }
   :: d_step { writes < WRITES && canAppend(lastEntry(my.term)) && !canAppend(firstEntry(my.term)) ->
       writes++; append(bitOf(lastEntry(my.term)), my.term)
     }
@@ -395,7 +395,7 @@ inline evaluateLongestFile() {
     if
     :: ballot.reporters & bitOf(i) ->
       hasDamage = hasDamage || ballot.reported[i].mayHaveLostWrites;
-      hasLongestFile = hasLongestFile && ballot.reported[i].mark && ballot.reported[me].mark >= ballot.reported[i].maxEpoch &&
+      hasLongestFile = hasLongestFile && ballot.reported[i].stamp && ballot.reported[me].stamp >= ballot.reported[i].maxEpoch &&
         (isFileAtLeast(ballot.reported[me], ballot.reported[i]) || WITHOUT_LONGEST_FILE)
     :: else
     fi
@@ -578,7 +578,7 @@ active [SERVERS] proctype Faults() {
     }
   :: d_step { hasStarted && lostVolumes < LOST_VOLUMES ->
       printf("pod %d loses its volume\n", me);
-      lostVolumes++; my.hasFile = false; my.file = 0; my.fileMark = 0;
+      lostVolumes++; my.hasFile = false; my.file = 0; my.fileStamp = 0;
       my.promised = 0; my.promisedBallot = NONE; my.term = 0; my.termMaster = NONE;
       for (i : 0 .. BALLOTS - 1) {
         ballots[i].coordinator = (ballots[i].size && ballots[i].coordinator == me -> NONE : ballots[i].coordinator)
@@ -591,7 +591,7 @@ active [SERVERS] proctype Faults() {
       shortenedFiles++; my.isShortened = true;
       for (i : 0 .. lastEntry(SERVING_EPOCHS)) { e = (my.file & bitOf(i) -> i : e) }
       my.file = my.file - bitOf(e);
-      my.fileMark = (my.fileMark && e == markEntry(my.fileMark) -> 0 : my.fileMark);
+      my.fileStamp = (my.fileStamp && e == stampEntry(my.fileStamp) -> 0 : my.fileStamp);
       restartServer()
     }
   /* Rule 1 forbids this action. */

@@ -66,7 +66,7 @@ describe('between a full sync and the end of the AOF rewrite', () => {
       topology.crash(0, 8000);
       topology.becomesHealthy(30_000, [0]);
       expect(topology.master?.file.rewriting).toBe(false);
-      // Wait until the new master has written a mark in its epoch.
+      // Wait until the new master has written a stamp in its epoch.
       topology.run(2000);
       for (const ordinal of [1, 2]) topology.killPod(ordinal, 1000);
       topology.becomesHealthy(120_000);

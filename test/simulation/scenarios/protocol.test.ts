@@ -95,7 +95,7 @@ describe.each(['durable'] as const)('%s', (profile) => {
       topology.run(39_000);
       expect(topology.logged('promotes'), 'the first start and one failover').toBe(2);
       topology.run(10_000);
-      // If the replica's file has no mark of the new epoch yet, it proves nothing, and an operator must decide.
+      // If the replica's file has no stamp of the new epoch yet, it proves nothing, and an operator must decide.
       topology.pod(replica).run.promoteOrdered = true;
     }));
 
@@ -295,13 +295,13 @@ describe('durable with a restarted master whose file has been shortened', () => 
     topology.run(Math.max(...awayMs));
   }
 
-  it('waits for the third server if the second has a later mark', () =>
+  it('waits for the third server if the second has a later stamp', () =>
     survives('durable', (topology) => shortenFile(topology, 0.3, [1000, 1000, 20_000])));
 
   it('waits for the third server if the second is still running', () =>
     survives('durable', (topology) => shortenFile(topology, 0, [1000, 0, 20_000])));
 
-  it('prefers a replica if the file has no mark left', () =>
+  it('prefers a replica if the file has no stamp left', () =>
     survives('durable', (topology) => shortenFile(topology, 0, [1000, 1000, 1000])));
 });
 

@@ -11,7 +11,7 @@ const fullSyncs = ({ lines }: SimulatedTopology) =>
 
 function healthy(seed: number, profile: 'async' | 'durable'): SimulatedTopology {
   const topology = SimulatedTopology.healthy(seed, { profile }, LARGE);
-  // A rewrite hides the marks, so wait for the first rewrites and the next mark.
+  // A rewrite hides the stamps, so wait for the first rewrites and the next stamp.
   topology.run(4000);
   return topology;
 }

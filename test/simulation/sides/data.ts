@@ -8,13 +8,13 @@ export interface Data {
   /** Undefined after a restart, until the side has a master or has had a full sync. */
   readonly position?: SitePosition;
   /** The value of the mover's checkpoint key. */
-  readonly marker?: string;
+  readonly checkpointValue?: string;
 }
 
 export const EMPTY: Data = { writes: [], heartbeats: [] };
 
-export function keysOf({ writes, marker }: Data): number {
-  return writes.length + (marker === undefined ? 0 : 1);
+export function keysOf({ writes, checkpointValue }: Data): number {
+  return writes.length + (checkpointValue === undefined ? 0 : 1);
 }
 
 /** Returns the data after a command that the master replicates. */

@@ -93,11 +93,11 @@ export class Mover {
   forward(): void {
     const { topology, server, session } = this;
     if (!session || !this.isInSync) return;
-    const { ownership, marker } = session.roles;
+    const { ownership, signer } = session.roles;
     if (ownership.isReceiving) topology.around.replace(topology, server.data);
     else if (!topology.data.writes.every((write) => server.data.writes.includes(write))) {
       const writes = [...new Set([...server.data.writes, ...topology.data.writes])];
-      server.data = changed(server.data, { writes, marker: marker.encode(checkpointAt(topology.data)) });
+      server.data = changed(server.data, { writes, checkpointValue: signer.encode(checkpointAt(topology.data)) });
     }
   }
 
@@ -174,7 +174,7 @@ export class Mover {
     return this.roles;
   }
 
-  private open({ ownership: { isReceiving, record }, marker }: Roles): void {
+  private open({ ownership: { isReceiving, record }, signer }: Roles): void {
     const side = isReceiving ? this.external : this.master;
     if (isReceiving && record.migration.external === this.server.name) {
       this.external.fences.delete(record.migration.id);
@@ -182,7 +182,7 @@ export class Mover {
       this.external.hasTakenOver = hasCutOver(record);
     }
     this.topology.isFenced = false;
-    if (marker.isOwn(side.data.marker)) side.data = changed(side.data, { marker: undefined });
+    if (signer.isOwn(side.data.checkpointValue)) side.data = changed(side.data, { checkpointValue: undefined });
   }
 
   private startInbound({ followerName: side }: Roles, isDiscarded: boolean): void {
@@ -207,11 +207,11 @@ export class Mover {
     topology.link = this;
   }
 
-  private startOutbound({ ownership: { record }, marker, followerName: side }: Roles, isDiscarded: boolean): void {
+  private startOutbound({ ownership: { record }, signer, followerName: side }: Roles, isDiscarded: boolean): void {
     const { master, external } = this;
     const { data } = external;
     const sides = { side, keys: keysOf(data), writerKeys: keysOf(master.data) };
-    const [checkpoint, isOwnCopy] = [marker.decode(data.marker), marker.isOwn(data.marker)];
+    const [checkpoint, isOwnCopy] = [signer.decode(data.checkpointValue), signer.isOwn(data.checkpointValue)];
     const isOrigin = data.position?.replicationId === record.migration.origin;
     const plan = planSync({ record, checkpoint, hasData: sides.keys > 0, isOwnCopy, isOrigin, isDiscarded });
     if (plan.shouldFence) external.fence(record.migration.id);
@@ -219,17 +219,17 @@ export class Mover {
       throw new Refused(plan.mayDiscard ? describeForeignData(sides, false) : describeOccupiedTarget(sides));
     const info = infoOf(master.data, 'master');
     if (plan.action === 'copy') {
-      const copy = { writes: master.data.writes, marker: marker.encode(checkpointAt(master.data)) };
+      const copy = { writes: master.data.writes, checkpointValue: signer.encode(checkpointAt(master.data)) };
       master.around.replace(external, changed(data, copy));
     } else if (!canResume(info, plan.checkpoint.clean) || !includesHistory(info, plan.checkpoint.applied))
       throw new Refused(describeLostStream(sides, plan.checkpoint, info));
   }
 
-  private assertCompleteCopy({ ownership, marker }: Roles): void {
+  private assertCompleteCopy({ ownership, signer }: Roles): void {
     const { topology } = this;
     const isComplete = ownership.isReceiving
       ? topology.statuses[topology.head ?? -1]?.load?.state === 'complete'
-      : marker.decode(this.external.data.marker) !== undefined;
+      : signer.decode(this.external.data.checkpointValue) !== undefined;
     if (!isComplete) throw new Refused('The copy is not complete.');
     if (!ownership.isReceiving) return;
     if (!topology.data.position) throw new Refused("See 'Promote a topology by hand' in docs/migration.md.");
@@ -265,9 +265,9 @@ export class Mover {
         this.session = undefined;
         position = copy.data.position;
       },
-      mark: () => {
-        const marker = after.marker.encode(checkpointAt({ ...copy.data, position }));
-        if (isReceiving) this.external.data = changed(this.external.data, { marker });
+      checkpoint: () => {
+        const checkpointValue = after.signer.encode(checkpointAt({ ...copy.data, position }));
+        if (isReceiving) this.external.data = changed(this.external.data, { checkpointValue });
       },
       commit: () => {
         this.session = undefined;
@@ -278,7 +278,7 @@ export class Mover {
         if (isReceiving) topology.step();
         this.open(after);
         const opened = isReceiving ? topology : this.server;
-        opened.data = changed(opened.data, { marker: undefined });
+        opened.data = changed(opened.data, { checkpointValue: undefined });
       },
       undo: async () => {
         if (ownership.record.isPending) await store.cancel(ownership).catch(() => {});

@@ -18,7 +18,7 @@ export function streamAt(epoch: number, offset: number, changes: Partial<Positio
   return { epoch, maxEpoch: epoch, stream: { id: `stream-${epoch}`, offset }, ...changes };
 }
 
-/** Returns the position of a restarted server whose last mark is from `epoch`. */
+/** Returns the position of a restarted server whose last stamp is from `epoch`. */
 export function fileAt(epoch: number, offset: number, changes: Partial<Position> = {}): Position {
   return { epoch, maxEpoch: epoch, file: { epoch, offset, bytes: 0 }, ...changes };
 }

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, openSync, readdirSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { MARK_KEY } from '../../../src/contract/agent-keys.js';
+import { STAMP_KEY } from '../../../src/contract/agent-keys.js';
 import type { AgentEvent } from '../../../src/programs/agent/state/events.js';
 import { DataDirectory } from '../../../src/programs/agent/storage/volume.js';
 import { type ServerOptions, startServer, temporary } from './engine.js';
@@ -13,7 +13,7 @@ export const versionOf = (engine: 'redis' | 'valkey') =>
 export const VERSION = versionOf('redis');
 export const AOF = ['--appendonly', 'yes', '--appendfsync', 'always', '--auto-aof-rewrite-percentage', '0'];
 
-/** Creates a volume with a real server's AOF: a base file, a mark and one later write. */
+/** Creates a volume with a real server's AOF: a base file, a stamp and one later write. */
 export async function written({ engine = 'redis', values = 1000 } = {}) {
   const dataDir = temporary();
   const dir = join(dataDir, 'redis');
@@ -28,8 +28,14 @@ export async function written({ engine = 'redis', values = 1000 } = {}) {
   // There are also three files before the rewrite has started, so check the name of the base file.
   const rewritten = (names: readonly string[]) => names.length === 3 && names.some((name) => name.includes('.2.base.'));
   await until(() => rewritten(readdirSync(join(dir, 'appendonlydir'))), 'the files before are gone');
-  // Sets and deletes the mark atomically, as the agent does.
-  await server.redis('EVAL', "redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])", '1', MARK_KEY, '3/4711');
+  // Sets and deletes the stamp atomically, as the agent does.
+  await server.redis(
+    'EVAL',
+    "redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])",
+    '1',
+    STAMP_KEY,
+    '3/4711',
+  );
   await server.redis('SET', 'after', 'mark');
   await server.kill();
   const events: AgentEvent[] = [];

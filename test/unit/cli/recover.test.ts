@@ -113,7 +113,7 @@ it.each<[string, Copy[], string | undefined]>([
   ],
   ['a received file that has grown from the end of another', [received('a', 400, 1, 9), grown(400, 436, 5)], '1'],
   [
-    "the received file with more writes after the active site's mark, despite its lower estimate",
+    "the received file with more writes after the active site's stamp, despite its lower estimate",
     [
       { ...grown(400, 410, 1), ...sourceMark(50, 40) },
       { ...grown(100, 136, 2), ...sourceMark(50, 76) },
@@ -130,21 +130,21 @@ it.each<[string, Copy[], string | undefined]>([
   ['nothing if that epoch may have had few writes', [at(9000, 9), at(1, 5, { ...damaged(4096), epoch: 4 })], undefined],
   ['nothing if the size of the damage is unknown', [at(1, 9), at(9000, 5, { damage: 'inside' })], undefined],
   [
-    'an intact copy instead of one with only later marks',
+    'an intact copy instead of one with only later stamps',
     [at(9000, 9, { ...damaged(32), idleFrom: 5 }), at(5, 9)],
     '1',
   ],
   ['any copy instead of one without a readable key', [at(9, 0, { damage: 'inside' }), { keys: 1 }], '1'],
   ['a running server that is ahead of a file', [at(5, 9), { stream: { id: 'a', offset: 9 }, keys: 5 }], '1'],
   [
-    'nothing if all files have lost their marks',
+    'nothing if all files have lost their stamps',
     [
       { keys: 5, damage: 'end' },
       { keys: 6, damage: 'end' },
     ],
     undefined,
   ],
-  ['nothing if a later file has lost its marks', [{ epoch: 4, keys: 5, damage: 'end' }, at(1, 9)], undefined],
+  ['nothing if a later file has lost its stamps', [{ epoch: 4, keys: 5, damage: 'end' }, at(1, 9)], undefined],
   ['the later of two received files', [received('a', 1, 9, 9), received('a', 2, 1, 5)], '1'],
   ['the data from the later source', [received('a', 9, 1, 9), received('b', 1, 2, 5)], '1'],
   [

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { allowsWritingMark, controlChannelMatching } from '../../../src/constructs/auth/control-names.js';
+import { allowsWritingStamp, controlChannelMatching } from '../../../src/constructs/auth/control-names.js';
 
 it.each([
   ['shop:*', undefined],
@@ -21,6 +21,6 @@ it.each([
   ['%R~redis-*', false],
   ['shop:*', false],
   ['*', false],
-])('the key pattern %s would allow writing the mark: %s', (pattern, allows) => {
-  expect(allowsWritingMark(pattern)).toBe(allows);
+])('the key pattern %s would allow writing the stamp: %s', (pattern, allows) => {
+  expect(allowsWritingStamp(pattern)).toBe(allows);
 });

@@ -1,9 +1,9 @@
-import { MARK_KEY } from '../../../contract/agent-keys.js';
+import { STAMP_KEY } from '../../../contract/agent-keys.js';
 import { OWNER_KEY } from '../../../contract/names.js';
 import { rotationKeys } from '../../../contract/users.js';
 import { type ApplicationUser, type Auth, type AuthOptions, DEFAULT_USERS, RESERVED_USERS } from '../../auth/auth.js';
 import {
-  allowsWritingMark,
+  allowsWritingStamp,
   channelOf,
   controlChannelMatching,
   matches,
@@ -171,7 +171,7 @@ function* singleUserRules(user: ApplicationUser, path: Violation['path']): Gener
 function* impliedChannelRules(keys: readonly string[], path: Violation['path']): Generator<Violation> {
   for (const [index, pattern] of keys.entries()) {
     const glob = channelOf(pattern);
-    if (glob === undefined || glob === '*' || allowsWritingMark(pattern)) continue;
+    if (glob === undefined || glob === '*' || allowsWritingStamp(pattern)) continue;
     const channel = controlChannelMatching(glob);
     if (channel === undefined) continue;
     yield {
@@ -199,10 +199,10 @@ function* patternRules(prop: 'keys' | 'channels', pattern: string, path: Violati
       pattern,
       'Use the wildcard ? to match a space, a quote or a control character.',
     );
-  } else if (prop === 'keys' && allowsWritingMark(pattern)) {
+  } else if (prop === 'keys' && allowsWritingStamp(pattern)) {
     yield {
       path,
-      message: `The key pattern '${pattern}' matches ${MARK_KEY}, which controls failovers. Use a narrower pattern, or "*". With "*", that key is excluded automatically.`,
+      message: `The key pattern '${pattern}' matches ${STAMP_KEY}, which controls failovers. Use a narrower pattern, or "*". With "*", that key is excluded automatically.`,
     };
   } else if (prop === 'channels' && pattern !== '*') {
     const channel = controlChannelMatching(pattern);
@@ -227,7 +227,7 @@ function* commandRules(rule: string, path: Violation['path']): Generator<Violati
       suggestion === undefined ? 'Run ACL CAT to list them.' : `Did you mean ${rule[0]}@${suggestion}?`,
     );
   } else if (category === undefined && !COMMAND.test(rule)) {
-    // These prefixes mark password rules, which must not appear in an error message.
+    // These prefixes stamp password rules, which must not appear in an error message.
     const isSecret = /^[><#!]/.test(rule);
     yield {
       path,

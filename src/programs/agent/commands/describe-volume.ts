@@ -19,7 +19,7 @@ import { keptSource } from '../storage/kept-copies.js';
 import { prepareKeyCount } from '../storage/key-count.js';
 import { readReceivedNote, receivedPosition } from '../storage/received-note.js';
 import { planSalvage, type SalvagePlan } from '../storage/salvage-plan.js';
-import { lastSourceMark, sourceMarkId } from '../storage/source-marks.js';
+import { lastSourceStamp, sourceStampId } from '../storage/source-stamps.js';
 import { DataDirectory } from '../storage/volume.js';
 
 /** The multiple of its used memory that is left to a running server, for fragmentation and new writes. */
@@ -76,7 +76,7 @@ export async function describeVolume(
 ): Promise<VolumeSummary> {
   const { known, own, peers, isWritable } = agent;
   const live = describeMemory(settings, agent);
-  const copy = live ? await withSourceMark(settings, live) : await describeFiles(settings, agent, options);
+  const copy = live ? await withSourceStamp(settings, live) : await describeFiles(settings, agent, options);
   const data = copy?.epoch ? { ...copy, lineage: known.epochRecord?.term.lineage } : undefined;
   const folder = join(settings.dataDir, 'redis');
   const kept = (await keptCopies(folder)).map(async ({ name }) => ({ name, bytes: await sizeOf(folder, [name]) }));
@@ -102,9 +102,9 @@ function describeMemory({ ordinal }: AgentSettings, { known, own, info }: LocalA
 }
 
 /** Adds the end of a running standby server's files, so that they can be compared with those of a restarted server. */
-async function withSourceMark({ dataDir }: AgentSettings, copy: CopySummary): Promise<CopySummary> {
+async function withSourceStamp({ dataDir }: AgentSettings, copy: CopySummary): Promise<CopySummary> {
   // A rewrite can delete a file during the scan. The comparison then needs another proof.
-  const sourceMark = await lastSourceMark(dataDir, await newestSource(dataDir)).catch(() => undefined);
+  const sourceMark = await lastSourceStamp(dataDir, await newestSource(dataDir)).catch(() => undefined);
   return { ...copy, sourceMark };
 }
 
@@ -129,7 +129,7 @@ async function describeFiles(
   return {
     epoch: received?.epoch ?? file?.epoch ?? assumedEpoch,
     stream: received && { id: received.id, offset: received.offset, since: received.since, bounds: received.bounds },
-    sourceMark: received && (await lastSourceMark(settings.dataDir, source)),
+    sourceMark: received && (await lastSourceStamp(settings.dataDir, source)),
     mark: received ? undefined : (file ?? (snapshotOffset > 0 ? { offset: snapshotOffset, bytes: 0 } : undefined)),
     idleFrom: plan.idleFrom,
     incarnation: readIncarnation(settings.dataDir)?.id,
@@ -160,20 +160,20 @@ async function readFiles({ dataDir, persistent, snapshots }: AgentSettings, { st
   const id = readIncarnation(dataDir)?.id;
   const { data } = await volume.read('', undefined, id);
   const source = data.there ? await newestSource(dataDir) : volume.damagedSource();
-  return source && { data, source, plan: await planSalvage(source, markIdOf(dataDir), stopsAtDamage) };
+  return source && { data, source, plan: await planSalvage(source, stampIdOf(dataDir), stopsAtDamage) };
 }
 
-/** Returns the ID in the marks of a volume's files. */
-function markIdOf(dataDir: string): string | undefined {
+/** Returns the ID in the stamps of a volume's files. */
+function stampIdOf(dataDir: string): string | undefined {
   const record = readIncarnation(dataDir);
-  return sourceMarkId(record) ?? record?.id;
+  return sourceStampId(record) ?? record?.id;
 }
 
 /** Returns the readable parts of the server's data, or of a kept copy. */
 export async function readableParts(settings: AgentSettings, options: ReadOptions): Promise<SalvagePlan> {
   const { dataDir } = settings;
   if (options.copy !== undefined)
-    return planSalvage(await keptSource(dataDir, options.copy), markIdOf(dataDir), options.stopsAtDamage);
+    return planSalvage(await keptSource(dataDir, options.copy), stampIdOf(dataDir), options.stopsAtDamage);
   const files = await readFiles(settings, options);
   if (!files) throw new Error('This server has no data files.');
   return files.plan;

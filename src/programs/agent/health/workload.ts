@@ -1,4 +1,4 @@
-import { MARK_KEY } from '../../../contract/agent-keys.js';
+import { STAMP_KEY } from '../../../contract/agent-keys.js';
 import type { ChangedUser, RuntimeChanges, WriteRefusal } from '../../../contract/conditions.js';
 import { clientsIn } from '../../../redis/client-list.js';
 import { type Info, parseInfo } from '../../../redis/info.js';
@@ -24,7 +24,7 @@ export const TEST_WRITE_TIMEOUT_MS = 1500;
  * A write that changes nothing, because the key exists only inside the agent's own transactions. It is neither
  * replicated nor appended to a file, but the server refuses or pauses it like any other write.
  */
-const TEST_WRITE = ['SET', MARK_KEY, '', 'XX'];
+const TEST_WRITE = ['SET', STAMP_KEY, '', 'XX'];
 
 /**
  * Reads the workload of the pod's server, and tests whether a master accepts a write. Only reports use the results.

@@ -18,7 +18,7 @@ import type { DataGuard } from '../storage/data-guard.js';
 import { DiskProbe } from '../storage/disk-probe.js';
 import { flushIncrements } from '../storage/flush-increments.js';
 import { keepDump } from '../storage/kept-copies.js';
-import { type Mark, markCommands, markScript } from '../storage/marks.js';
+import { type Stamp, stampCommands, stampScript } from '../storage/stamps.js';
 import type { VolumeFacts } from '../storage/volume-writes.js';
 import type { HostOrder } from './drive/driver.js';
 import type { Engines } from './engines.js';
@@ -34,7 +34,7 @@ export class Executor {
    * The connection on which the agent writes the master's epoch and offset into the AOF. It is used for nothing else,
    * because these writes block while writes are paused, and would hold up any command behind them.
    */
-  private readonly markLink: Link;
+  private readonly stampLink: Link;
   private readonly diskProbe: DiskProbe;
   /**
    * The queue of writes to the volume. They run in sequence, so that flags such as `incomplete` are on disk before a
@@ -58,11 +58,11 @@ export class Executor {
     private readonly expire: (server: MemberAddress) => void,
     private readonly snapshot: Pick<RestartSnapshot, 'request'>,
     private readonly guard: Pick<DataGuard, 'beforeDiscard' | 'beforeImport'>,
-    /** Makes the server fsync a mark before it replicates that mark. */
-    private readonly withServerFsync: (writeMark: () => Promise<void>) => Promise<void>,
+    /** Makes the server fsync a stamp before it replicates that stamp. */
+    private readonly withServerFsync: (writeStamp: () => Promise<void>) => Promise<void>,
   ) {
     this.diskProbe = new DiskProbe(context.settings.dataDir);
-    this.markLink = new Link(serverLink(context, context.settings.local, 'mark'));
+    this.stampLink = new Link(serverLink(context, context.settings.local, 'mark'));
   }
 
   execute(order: HostOrder): void {
@@ -104,7 +104,7 @@ export class Executor {
     'flush-aof': () => this.flushAof(),
     'free-sentinels': () => this.closeBlockedSentinels(),
     unpause: ({ number }) => this.sendToLocal(['CLIENT', 'UNPAUSE'], number),
-    mark: (order) => void this.withServerFsync(() => this.mark(order)),
+    stamp: (order) => void this.withServerFsync(() => this.stamp(order)),
     'ask-votes': ({ epoch, number }) => this.sentinels.requestVotes(epoch, number),
     'ask-given-votes': ({ number }) => this.sentinels.readVotes(number),
     announce: ({ master, epoch }) => this.sentinels.announce(master, epoch),
@@ -194,13 +194,13 @@ export class Executor {
     for (const id of blockedSentinels(String(clients ?? ''))) void link?.request(['CLIENT', 'KILL', 'ID', id]);
   }
 
-  private async mark(mark: Mark): Promise<void> {
-    // A mark must not be written twice, so it is never retried. The PING detects a connection that has just been closed.
-    await this.markLink.request(['PING']);
-    const outcomes = await Promise.all(markCommands(mark).map((command) => this.markLink.request(command)));
+  private async stamp(stamp: Stamp): Promise<void> {
+    // A stamp must not be written twice, so it is never retried. The PING detects a connection that has just been closed.
+    await this.stampLink.request(['PING']);
+    const outcomes = await Promise.all(stampCommands(stamp).map((command) => this.stampLink.request(command)));
     // The server discards a transaction with a refused command.
     if (outcomes.some((outcome) => outcome.kind === 'error' && outcome.message.startsWith('OOM ')))
-      await this.markLink.request(markScript(mark));
+      await this.stampLink.request(stampScript(stamp));
   }
 
   /** Runs a job after all earlier jobs that write to the volume. */

@@ -123,7 +123,7 @@ export class AgentParts {
       (server) => peers.expireServer(server),
       { request: (obstacle) => this.prepareStop(localServer, obstacle) },
       this.guard,
-      (writeMark) => this.tasks.settingsGuard.fsync?.withServerFsync(writeMark) ?? writeMark(),
+      (writeStamp) => this.tasks.settingsGuard.fsync?.withServerFsync(writeStamp) ?? writeStamp(),
     );
     this.tasks = new BackgroundTasks(taskContext, {
       driver: this.driver,

@@ -55,7 +55,7 @@ export function isInherited(data: HeldData, next: Term): boolean {
   // The ancestry no longer has the data's epoch, or never had it, so only the succession can prove anything.
   if (!ancestor) return isUnbroken;
   if (isOtherStream(data, ancestor)) return false;
-  // Files without a mark have no offset to compare, so the succession is the only proof.
+  // Files without a stamp have no offset to compare, so the succession is the only proof.
   if (isUnbroken && own.offset === undefined) return true;
   // A running server's offset is exact, and the data has nothing to keep beyond `neededOffset`.
   if (ancestor.isLive && Number(ancestor.offset) >= neededOffset) return true;

@@ -6,7 +6,7 @@ import type { EpochRecord } from './state.js';
 
 /** The data on a server's volume. */
 export interface StoredData {
-  /** The end of the AOF. Undefined if the file has no mark. */
+  /** The end of the AOF. Undefined if the file has no stamp. */
   readonly file?: FilePosition;
   readonly received?: ReceivedPosition;
   /** See `Position.estimate`. */
@@ -31,7 +31,7 @@ export interface RunningServer {
   readonly info: ServerInfo;
 }
 
-/** The epoch of data without a mark. No write precedes epoch 1, so this lower bound is always true. */
+/** The epoch of data without a stamp. No write precedes epoch 1, so this lower bound is always true. */
 export const FIRST_EPOCH = 1;
 
 /**
@@ -41,7 +41,7 @@ export const FIRST_EPOCH = 1;
 export function storedPosition({ term }: EpochRecord, ordinal: number, data: StoredData | undefined): Position {
   const maxEpoch = term.epoch;
   if (!data) return { epoch: 0, maxEpoch };
-  // A later epoch in the file is forged by a client, unless the server has copied the marks of another topology.
+  // A later epoch in the file is forged by a client, unless the server has copied the stamps of another topology.
   const file = data.file && (data.file.epoch <= maxEpoch || !term.isWritable) ? data.file : undefined;
   const { repair, estimate, isSnapshot } = data;
   const isMaster = term.master === ordinal && !data.isOutdated;
@@ -63,7 +63,7 @@ export function storedPosition({ term }: EpochRecord, ordinal: number, data: Sto
   // The size of a master's file is no upper bound, because it is not comparable with that of a replica's file.
   if (data.isUnreadable)
     return { ...stored, epoch: 0, isUnreadable: true, mayHaveLostWrites: mayHaveLostWrites || isMaster };
-  // A file that was shortened to before the term's first mark may also lack writes of earlier terms.
+  // A file that was shortened to before the term's first stamp may also lack writes of earlier terms.
   if (isMaster && (repair !== 'shortened' || file?.epoch === term.epoch))
     return { ...stored, epoch: term.epoch, wasMaster: true };
   return { ...stored, epoch: file ? Math.min(file.epoch, maxEpoch) : FIRST_EPOCH };

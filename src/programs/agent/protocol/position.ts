@@ -2,12 +2,12 @@
 
 import type { OffsetBounds } from '../../../contract/recovery.js';
 
-/** A point in an append-only file (AOF): the epoch and offset in the file's last mark, and the bytes after that mark. */
+/** A point in an append-only file (AOF): the epoch and offset in the file's last stamp, and the bytes after that stamp. */
 export interface FilePosition {
   readonly epoch: number;
   readonly offset: number;
   readonly bytes: number;
-  /** Whether some of those bytes are unreadable, and so may hide a later mark. */
+  /** Whether some of those bytes are unreadable, and so may hide a later stamp. */
   readonly hasGap?: boolean;
 }
 
@@ -19,7 +19,7 @@ export interface FilePosition {
  */
 export type Repair = 'torn' | 'shortened';
 
-/** The position of data that a read-only topology has received. Such data has no marks of this topology. */
+/** The position of data that a read-only topology has received. Such data has no stamps of this topology. */
 export interface ReceivedPosition {
   /** The epoch of the head from which the data came. */
   readonly epoch: number;
@@ -30,13 +30,13 @@ export interface ReceivedPosition {
   readonly since: number;
   /** The range of the true offset. Undefined if `offset` is exact. */
   readonly bounds?: OffsetBounds;
-  /** The end of a standby's files by the active site's marks. Unlike `offset`, it is comparable to the byte. */
+  /** The end of a standby's files by the active site's stamps. Unlike `offset`, it is comparable to the byte. */
   readonly sourceMark?: FilePosition;
 }
 
 /**
  * A lower bound on the data that a server has, and an upper bound on the writes that it has confirmed. The bounds differ
- * if the server has lost data, or if its file has no recent mark.
+ * if the server has lost data, or if its file has no recent stamp.
  */
 export interface Position {
   /** The server has every acknowledged write of all epochs below this one. 0 if it has no data. */
@@ -47,7 +47,7 @@ export interface Position {
   readonly wasMaster?: boolean;
   /** The replication ID and offset of the data in memory. Undefined if the server has not synced since its start. */
   readonly stream?: { readonly id: string; readonly offset: number };
-  /** The end of the AOF. Undefined if the file has no mark, or has not been read. */
+  /** The end of the AOF. Undefined if the file has no stamp, or has not been read. */
   readonly file?: FilePosition;
   /** Set for a restarted server whose data was received. It ranks the servers, but proves no confirmation. */
   readonly received?: ReceivedPosition;
@@ -60,8 +60,8 @@ export interface Position {
   /** Set if the data comes from a file whose end was lost. */
   readonly repair?: Repair;
   /**
-   * A number that ranks files without a mark, but proves nothing. For a snapshot, it is the replication offset. For an AOF
-   * that was shortened to before its first mark, it is the size of the writes since the last rewrite.
+   * A number that ranks files without a stamp, but proves nothing. For a snapshot, it is the replication offset. For an AOF
+   * that was shortened to before its first stamp, it is the size of the writes since the last rewrite.
    */
   readonly estimate?: number;
   /** Whether the volume has data that cannot be loaded. `epoch` is then 0, and `file` is only an upper bound. */
@@ -73,7 +73,7 @@ export function covers(holder: Position, other: Position): boolean {
   if (holder.stream && holder.stream.id === other.stream?.id) return holder.stream.offset >= other.stream.offset;
   if (other.maxEpoch === 0) return true;
   if (holder.epoch !== other.maxEpoch) return holder.epoch > other.maxEpoch;
-  if (holder.wasMaster && !holder.mayHaveLostWrites) return !mayLackMarkOf(holder, other);
+  if (holder.wasMaster && !holder.mayHaveLostWrites) return !mayLackStampOf(holder, other);
   // A master and a replica can encode one command differently, so their files' sizes prove nothing.
   if (holder.wasMaster || other.wasMaster || other.mayHaveLostWrites) return false;
   if (holder.file?.epoch !== holder.epoch || !other.file) return false;
@@ -82,19 +82,19 @@ export function covers(holder: Position, other: Position): boolean {
 
 /** Whether the file that ends at `holder` provably ends no earlier than the one that ends at `other`. */
 function reaches(holder: FilePosition, other: FilePosition): boolean {
-  const hasSameMark = holder.epoch === other.epoch && holder.offset === other.offset;
-  return compareFiles(holder, other) >= 0 && (hasSameMark || !other.hasGap);
+  const hasSameStamp = holder.epoch === other.epoch && holder.offset === other.offset;
+  return compareFiles(holder, other) >= 0 && (hasSameStamp || !other.hasGap);
 }
 
 /**
- * Whether a restarted master's file may lack a mark that a replica has received from that master, as a shortened file
+ * Whether a restarted master's file may lack a stamp that a replica has received from that master, as a shortened file
  * does. Such replicas are comparable with each other, so either they or the remaining servers can elect a master.
  */
-function mayLackMarkOf({ epoch, stream, file }: Position, replica: Position): boolean {
+function mayLackStampOf({ epoch, stream, file }: Position, replica: Position): boolean {
   if (stream || replica.mayHaveLostWrites) return false;
-  const lastMark = file?.epoch === epoch ? file.offset : -1;
-  if (replica.stream && !replica.hasReadFile) return lastMark < replica.stream.offset;
-  return replica.file?.epoch === epoch && lastMark < replica.file.offset;
+  const lastStamp = file?.epoch === epoch ? file.offset : -1;
+  if (replica.stream && !replica.hasReadFile) return lastStamp < replica.stream.offset;
+  return replica.file?.epoch === epoch && lastStamp < replica.file.offset;
 }
 
 /** Returns the position under the assumption that a torn file has lost confirmed writes. */
@@ -120,7 +120,7 @@ export function stillHolds(now: Position, reported: Position): boolean {
   // A former master that has joined a later term counts as that term's replica after a restart. Its file is the same.
   const hasLeftTerm = reported.wasMaster && reported.file && now.epoch > 0 && now.maxEpoch > reported.maxEpoch;
   if (!hasLeftTerm && (now.epoch !== reported.epoch || now.wasMaster !== reported.wasMaster)) return false;
-  // A file without a mark has no known end, so only a new repair shows that the file has become shorter.
+  // A file without a stamp has no known end, so only a new repair shows that the file has become shorter.
   if (!reported.file) return now.repair === undefined || now.repair === reported.repair;
   return now.file !== undefined && compareFiles(now.file, reported.file) >= 0;
 }

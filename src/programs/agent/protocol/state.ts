@@ -57,7 +57,7 @@ export interface DataExtent {
   readonly offset?: number;
   /** The first characters of the replication ID, if it is known. */
   readonly stream?: string;
-  /** The offset in the last mark of the server's AOF, and the number of bytes after that mark. */
+  /** The offset in the last stamp of the server's AOF, and the number of bytes after that stamp. */
   readonly mark?: readonly [offset: number, bytes: number];
   /** Whether the server had kept running since it received the data. */
   readonly isLive?: boolean;

@@ -4,7 +4,7 @@ import type { AgentReport } from '../state/observed-state.js';
 import { runningInfo } from '../state/views.js';
 import { baseOf } from '../storage/append-only.js';
 import { readReceivedNote, removeReceivedNote, writeReceivedNote } from '../storage/received-note.js';
-import { sourceMarkId } from '../storage/source-marks.js';
+import { sourceStampId } from '../storage/source-stamps.js';
 
 const NOTE_INTERVAL_MS = 1000;
 
@@ -46,7 +46,7 @@ export class ReceivedRecorder {
     const size = Number(info.get('aof_current_size')) + Number(info.get('aof_buffer_length'));
     if (replicationId !== id || info.get('aof_rewrite_in_progress') !== '0' || Number.isNaN(size)) return;
     const before = readReceivedNote(settings.dataDir);
-    const markId = sourceMarkId(observed.incarnation?.record);
+    const markId = sourceStampId(observed.incarnation?.record);
     const isNew = before?.epoch !== epoch || before.id !== id || before.base !== base || before.markId !== markId;
     const since = before?.id === id ? before.since : Date.now();
     if (isNew || before.offset !== offset)

@@ -9,7 +9,7 @@ const RETRY_MS = 200;
  *
  * | Condition | Policy |
  * |---|---|
- * | The server is the master, its relay fsyncs the file, and no mark is being written | `no` |
+ * | The server is the master, its relay fsyncs the file, and no stamp is being written | `no` |
  * | Another pod runs `durable`, as during a change of the profile. Its relay waits for this server's fsync | `always` |
  * | Otherwise | That of `redis.conf` |
  */
@@ -17,7 +17,7 @@ export class FsyncPolicy {
   /** The last policy that was sent, and the server process that it was sent to. `policy` is undefined after a failure. */
   private sent?: { readonly run?: string; policy?: string; done: Promise<unknown> };
   private retryAt = -Infinity;
-  private marks = 0;
+  private stamps = 0;
 
   /**
    * @param configured the policy in redis.conf
@@ -53,21 +53,21 @@ export class FsyncPolicy {
   }
 
   /**
-   * Writes a mark that the server fsyncs before any replica gets it. After a power cut, a master whose file lacks a replica's
-   * mark would look like one whose file was shortened. That fsync also makes a server exit if its disk has failed.
+   * Writes a stamp that the server fsyncs before any replica gets it. After a power cut, a master whose file lacks a replica's
+   * stamp would look like one whose file was shortened. That fsync also makes a server exit if its disk has failed.
    */
-  async withServerFsync(writeMark: () => Promise<void>): Promise<void> {
-    this.marks++;
+  async withServerFsync(writeStamp: () => Promise<void>): Promise<void> {
+    this.stamps++;
     this.apply();
     await this.sent?.done;
-    // A busy server refuses the change. It would refuse the mark too, unless its script had just ended.
-    if (!this.context.plan.isDurable || this.sent?.policy === 'always') await writeMark();
-    this.marks--;
+    // A busy server refuses the change. It would refuse the stamp too, unless its script had just ended.
+    if (!this.context.plan.isDurable || this.sent?.policy === 'always') await writeStamp();
+    this.stamps--;
     this.apply();
   }
 
   private get wanted(): string {
-    if (this.marks === 0 && this.isLeftToRelay()) return 'no';
+    if (this.stamps === 0 && this.isLeftToRelay()) return 'no';
     if (this.configured === 'always') return 'always';
     return peerReports(this.context.observed).some(({ isDurable }) => isDurable) ? 'always' : this.configured;
   }

@@ -75,7 +75,7 @@ export interface AgentReport extends Report {
   readonly peers?: readonly number[];
   readonly replication?: ReplicationHints;
   readonly disk?: DiskHealth;
-  /** A value that changes when a replica that is in sync has begun a new AOF file, which has no mark yet. */
+  /** A value that changes when a replica that is in sync has begun a new AOF file, which has no stamp yet. */
   readonly aofId?: string;
   /** The epoch whose master makes no progress, as this pod's replica observes it. */
   readonly suspectedEpoch?: number;

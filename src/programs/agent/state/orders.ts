@@ -66,7 +66,7 @@ export type Order =
    * Writes the master's epoch and offset into the AOFs, so that the files can be compared after a full outage. The
    * order uses a temporary key, which it deletes at once.
    */
-  | { readonly do: 'mark'; readonly epoch: number; readonly offset: number; readonly id?: string }
+  | { readonly do: 'stamp'; readonly epoch: number; readonly offset: number; readonly id?: string }
   /** Requests every Sentinel's vote in `epoch`. The votes appear in `ObservedSentinel.vote`. */
   | { readonly do: 'ask-votes'; readonly epoch: number; readonly number: number }
   /** Reads each Sentinel's last vote without requesting a new one. */

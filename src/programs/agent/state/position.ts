@@ -3,7 +3,7 @@ import type { FilePosition } from '../protocol/position.js';
 import type { ObservedState, ServerInfo } from './observed-state.js';
 import { runningInfo } from './views.js';
 
-/** The position of a data file that has no mark. */
+/** The position of a data file that has no stamp. */
 export const UNKNOWN_POSITION: FilePosition = { epoch: 0, offset: 0, bytes: 1 };
 export const NO_DATA: FilePosition = { epoch: 0, offset: 0, bytes: 0 };
 

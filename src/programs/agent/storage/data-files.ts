@@ -24,7 +24,7 @@ export interface DataSource {
 
 export interface CheckedData
   extends Pick<VolumeData, 'position' | 'repair' | 'fault' | 'foreign' | 'snapshot'>,
-    Partial<Pick<CheckedIncrements, 'markedWritesEnd' | 'isIdle' | 'unmarkedSeconds'>> {
+    Partial<Pick<CheckedIncrements, 'stampedWritesEnd' | 'isIdle' | 'unstampedSeconds'>> {
   /** The path of the snapshot, or of the AOF's base file. */
   readonly base?: string;
   readonly increments: readonly CheckedIncrement[];
@@ -60,7 +60,7 @@ export async function checkData(
   if (format === 'snapshot') {
     const { replicationId, offset = 0 } = readRdbHeader(await readAt(path, 0, HEADER_BYTES)) ?? {};
     const snapshot = replicationId ? { replicationId, offset } : undefined;
-    // A snapshot has no mark, so its epoch is unknown.
+    // A snapshot has no stamp, so its epoch is unknown.
     const position = { ...UNKNOWN_POSITION, offset };
     return { base: path, increments: [], position, snapshot, ...(await checkBase(path, version, hasFailed)) };
   }

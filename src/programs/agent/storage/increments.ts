@@ -11,7 +11,7 @@ import type { FilePosition, Repair } from '../protocol/position.js';
 import { type ByteRange, readChunks, readManifest, sizeWithoutZeros } from './append-only.js';
 import { formatChecked, parseChecked } from './durable-files.js';
 import { disk } from './file-system.js';
-import { findBytes, MarkScanner, type ScanResult } from './marks.js';
+import { findBytes, type ScanResult, StampScanner } from './stamps.js';
 
 /** Every command contains these bytes, so invalid bytes that are not followed by them hide no later command. */
 const ARGUMENT_START = Buffer.from('\r\n$');
@@ -20,7 +20,7 @@ const ARGUMENT_START = Buffer.from('\r\n$');
 export interface CheckedIncrement {
   readonly name: string;
   readonly size: number;
-  /** The ranges that hold complete commands. The first begins at 0, and each other begins at a mark after damage. */
+  /** The ranges that hold complete commands. The first begins at 0, and each other begins at a stamp after damage. */
   readonly readable: readonly ByteRange[];
   /** The end of the last readable range. */
   readonly end: number;
@@ -32,9 +32,9 @@ export interface CheckedIncrement {
   readonly lostBytes: number;
 }
 
-export interface CheckedIncrements extends Pick<MarkScanner, 'markedWritesEnd' | 'isIdle' | 'unmarkedSeconds'> {
+export interface CheckedIncrements extends Pick<StampScanner, 'stampedWritesEnd' | 'isIdle' | 'unstampedSeconds'> {
   readonly files: readonly CheckedIncrement[];
-  /** The end of the last complete command. After damage, it is exact only if a mark follows the damage. */
+  /** The end of the last complete command. After damage, it is exact only if a stamp follows the damage. */
   readonly position: FilePosition;
   /** The damage that cannot be repaired without losing later writes. */
   readonly fault?: string;
@@ -43,7 +43,7 @@ export interface CheckedIncrements extends Pick<MarkScanner, 'markedWritesEnd' |
 
 /**
  * Reads the incremental files of an AOF, and changes nothing.
- * @param id the ID of the data set. Only marks with this ID count.
+ * @param id the ID of the data set. Only stamps with this ID count.
  */
 export async function checkIncrements(
   folder: string,
@@ -51,7 +51,7 @@ export async function checkIncrements(
   id: string | undefined,
 ): Promise<CheckedIncrements> {
   const checksums = readChecksums(folder);
-  const scanner = new MarkScanner(id);
+  const scanner = new StampScanner(id);
   const files: CheckedIncrement[] = [];
   let fault: string | undefined;
   for (const name of names) {
@@ -65,8 +65,8 @@ export async function checkIncrements(
   }
   const hasLostWrites = files.some(({ lostBytes }) => lostBytes > 0);
   const repair = hasLostWrites ? 'shortened' : files.some(isTorn) ? 'torn' : undefined;
-  const { position, markedWritesEnd, isIdle, unmarkedSeconds } = scanner;
-  return { files, position, markedWritesEnd, isIdle, unmarkedSeconds, fault, repair };
+  const { position, stampedWritesEnd, isIdle, unstampedSeconds } = scanner;
+  return { files, position, stampedWritesEnd, isIdle, unstampedSeconds, fault, repair };
 }
 
 function isTorn({ end, size, lostBytes }: CheckedIncrement): boolean {
@@ -74,7 +74,7 @@ function isTorn({ end, size, lostBytes }: CheckedIncrement): boolean {
 }
 
 async function checkIncrement(
-  scanner: MarkScanner,
+  scanner: StampScanner,
   folder: string,
   name: string,
   checksum: Checksum = { size: 0, crc: 0 },
@@ -93,7 +93,7 @@ async function checkIncrement(
     readable.push({ start, end });
     if (end === contentEnd) break;
     // A corrupt length makes the rest of the file look like one truncated value, so that case needs the search too.
-    start = await scanner.findMark(path, { start: result.lastCommand + 1, end: contentEnd });
+    start = await scanner.findStamp(path, { start: result.lastCommand + 1, end: contentEnd });
     const rest = { start: result.invalidAt ?? contentEnd, end: contentEnd };
     if (start === undefined && (await findBytes(path, rest, ARGUMENT_START)) === undefined) tailStart = rest.start;
     else {

@@ -1,4 +1,4 @@
-// A read-only topology cannot write marks. Each agent instead notes the replication offset at which its server's AOF had a
+// A read-only topology cannot write stamps. Each agent instead notes the replication offset at which its server's AOF had a
 // certain size. After a restart, the growth of the AOF since that note gives an estimate of the data's position.
 
 import { constants } from 'node:fs';
@@ -16,7 +16,7 @@ export interface ReceivedNote extends Omit<ReceivedPosition, 'bounds' | 'sourceM
   /** The name of the AOF's base file, and the size of all its files in bytes, at the time of `offset`. */
   readonly base: string;
   readonly size: number;
-  /** The ID in the active site's marks. Undefined unless the topology is a standby. */
+  /** The ID in the active site's stamps. Undefined unless the topology is a standby. */
   readonly markId?: string;
 }
 

@@ -15,7 +15,7 @@ import { replaceFileOnDisk } from './durable-files.js';
 import { disk } from './file-system.js';
 import type { CheckedIncrement } from './increments.js';
 import { countLaterWrites, type IncrementPart } from './later-writes.js';
-import { BEFORE_MARK, MULTI } from './marks.js';
+import { BEFORE_STAMP, MULTI } from './stamps.js';
 import { FIRST_BASE, FIRST_INCREMENT } from './volume.js';
 
 /** A piece of a salvaged file: a range of a damaged file, or bytes that make such ranges loadable. */
@@ -41,9 +41,9 @@ export interface SalvagePlan
 }
 
 /**
- * Finds the parts of damaged data files that a server can load. After damage, they resume only at a mark with the random
+ * Finds the parts of damaged data files that a server can load. After damage, they resume only at a stamp with the random
  * `id`. Any other bytes there may be a client's value, which the server would run as commands with all permissions.
- * @param id the ID of the data set. Without an ID, a client could forge a mark, so nothing after the damage is used.
+ * @param id the ID of the data set. Without an ID, a client could forge a stamp, so nothing after the damage is used.
  * @param stopsAtDamage whether to drop the writes after the first damage, so that the data is as it was at one moment
  */
 export async function planSalvage(
@@ -51,7 +51,7 @@ export async function planSalvage(
   id: string | undefined,
   stopsAtDamage: boolean,
 ): Promise<SalvagePlan> {
-  const { base, increments, position, fault, isIdle, markedWritesEnd } = await checkData(source, '', id);
+  const { base, increments, position, fault, isIdle, stampedWritesEnd } = await checkData(source, '', id);
   const snapshot = await salvageBase(base);
   const commands = salvageIncrements(source.path, increments, stopsAtDamage || id === undefined);
   const report = [
@@ -68,7 +68,7 @@ export async function planSalvage(
     unreadableBytes:
       snapshot.unreadableBytes === undefined ? undefined : snapshot.unreadableBytes + (commands.unreadableBytes ?? 0),
     hasAllCommands: commands.unreadableBytes === 0 && !increments.some(({ isAltered }) => isAltered),
-    idleFrom: isIdle ? markedWritesEnd : undefined,
+    idleFrom: isIdle ? stampedWritesEnd : undefined,
     isDamaged: fault !== undefined || !snapshot.isIntact,
     writesAfter: (ends) => countLaterWrites(commands.parts, id, ends),
     async write(folder) {
@@ -138,11 +138,11 @@ function salvageIncrements(
     const path = join(folder, name);
     const wanted = stopsAtDamage ? readable.slice(0, 1) : readable;
     const ranges: ByteRange[] = isStopped ? [] : wanted.filter((range) => range.start < range.end);
-    for (const range of ranges) pieces.push(...(range.start > 0 ? [BEFORE_MARK] : []), { path, ...range });
+    for (const range of ranges) pieces.push(...(range.start > 0 ? [BEFORE_STAMP] : []), { path, ...range });
     const originalSize = Math.max(size, end + lostBytes);
     const gaps = [{ end: 0 }, ...ranges]
       .map((range, index) => ({ start: range.end, end: ranges[index]?.start ?? originalSize }))
-      // The `MULTI` of a mark is not a write.
+      // The `MULTI` of a stamp is not a write.
       .filter((gap) => gap.start < gap.end && gap.end - gap.start !== MULTI.length);
     parts.push(
       ...[...gaps, ...ranges.map((range) => ({ path, ...range }))].sort((one, other) => one.start - other.start),

@@ -14,7 +14,7 @@ import { CHECKSUMS_FILE } from './increments.js';
 import { unusedPath } from './kept-copies.js';
 import { receivedPosition } from './received-note.js';
 import { checkSnapshot, keepUnusedSnapshot, removeRestartNote } from './restart-note.js';
-import { lastSourceMark } from './source-marks.js';
+import { lastSourceStamp } from './source-stamps.js';
 
 export interface VolumeInspection {
   readonly data: VolumeData;
@@ -85,7 +85,7 @@ export class DataDirectory {
    * Removes leftover temporary files, repairs a torn tail, and checks whether the data files are complete, readable and
    * up to date. The server must not be running.
    * @param version the engine's `--version` line
-   * @param incarnationId the ID of the data set. The AOF's offset records (`Mark`) count only if they have this ID.
+   * @param incarnationId the ID of the data set. The AOF's offset records (`Stamp`) count only if they have this ID.
    */
   async inspect(version: string, failure: LoadFailure | undefined, incarnationId?: string): Promise<VolumeInspection> {
     await this.removeLeftovers();
@@ -240,7 +240,7 @@ export class DataDirectory {
       ...(!there && (await this.checkSetAside(id))),
     };
     const noted = there ? await receivedPosition(this.dataDir, checked) : undefined;
-    const received = noted && { ...noted, sourceMark: await lastSourceMark(this.dataDir, source) };
+    const received = noted && { ...noted, sourceMark: await lastSourceStamp(this.dataDir, source) };
     return { data: { ...data, ...(received && { received }) }, fingerprint, checked };
   }
 

@@ -9,7 +9,7 @@
  * | `drain` | Waits until the copy has the last writes, and verifies the copy | Run `undo` |
  * | `fence` | Removes the write permissions on the old writer | Run `undo` |
  * | `confirm` | Verifies the copy again, because the pause may have expired. Then stops copying | Run `undo` |
- * | `mark` | Stores a checkpoint on an external old writer, so that copying can continue in reverse | Run `undo` |
+ * | `checkpoint` | Stores a checkpoint on an external old writer, so that copying can continue in reverse | Run `undo` |
  * | `commit` | Promotes or demotes the topology | Run `resolve` |
  * | `resolve` | Checks whether the commit took effect. If not, ensures that it never will | End as `undecided` |
  * | `open` | Restores the write permissions on the new writer | End as `undecided` |
@@ -20,10 +20,10 @@
  */
 export type CutoverStep = (typeof FORWARD)[number] | 'resolve' | 'undo';
 
-const FORWARD = ['prepare', 'pause', 'drain', 'fence', 'confirm', 'mark', 'commit', 'open'] as const;
+const FORWARD = ['prepare', 'pause', 'drain', 'fence', 'confirm', 'checkpoint', 'commit', 'open'] as const;
 
 /** The steps that may fail in a forced cutover, because they need the old writer, which may be down. */
-const OPTIONAL_IF_FORCED: readonly CutoverStep[] = ['pause', 'drain', 'fence', 'confirm', 'mark'];
+const OPTIONAL_IF_FORCED: readonly CutoverStep[] = ['pause', 'drain', 'fence', 'confirm', 'checkpoint'];
 
 export interface RunningCutover {
   readonly step: CutoverStep;
@@ -69,7 +69,7 @@ function advance(state: RunningCutover): CutoverState {
   if (step === 'open') return { step: 'finished', outcome: 'moved', failure };
   if (step === 'undo') return { step: 'finished', outcome: 'aborted', failure };
   if (step === 'resolve') return state;
-  // Skip `mark` after a failure. That step records that both sides hold the same data, which is no longer certain.
+  // Skip `checkpoint` after a failure. That step records that both sides hold the same data, which is no longer certain.
   if (step === 'confirm' && failure !== undefined) return { ...state, step: 'commit' };
   return { ...state, step: FORWARD[FORWARD.indexOf(step) + 1] as CutoverStep };
 }

@@ -7,6 +7,7 @@ import { dumpToCommands } from '../../replication/rdb/to-commands.js';
 import { SourceLink } from '../../replication/source-link.js';
 import type { Task } from '../../runtime/task.js';
 import { ByteClient, bufferOf, ServerError } from '../byte-client.js';
+import { CHECKPOINT_KEY } from '../checkpoint-signer.js';
 import { nullIfUnavailable } from '../commands.js';
 import {
   type CountedSides,
@@ -16,7 +17,6 @@ import {
 } from '../decide/advice.js';
 import { type Checkpoint, type EvictionCount, planSync, type StreamPosition } from '../decide/sync-plan.js';
 import { whyNotFenceable } from '../fence.js';
-import { MARKER_KEY } from '../marker.js';
 import { assertCapacity, assertNotCluster } from '../preflight.js';
 import type { Roles } from '../roles.js';
 import type { ServerConnection } from '../side.js';
@@ -32,13 +32,13 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   const master = await roles.follower.masterEndpoint();
   const observer = task.own(new ByteClient(master));
   assertNotCluster(roles.followerName, await observer.info('cluster'));
-  const marker = await readMarker(observer);
+  const checkpointValue = await readCheckpointKey(observer);
   const hasData = (await observer.databases()).size > 0;
   const plan = planSync({
     record: roles.ownership.record,
-    checkpoint: roles.marker.decode(marker),
+    checkpoint: roles.signer.decode(checkpointValue),
     hasData,
-    isOwnCopy: roles.marker.isOwn(marker),
+    isOwnCopy: roles.signer.isOwn(checkpointValue),
     isOrigin: (await observer.info('replication')).get('master_replid') === roles.ownership.record.migration.origin,
     isDiscarded,
   });
@@ -46,15 +46,16 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   if (isFenced) await fenceFollower(roles, observer);
   if (plan.action === 'refuse') {
     const sides = await countKeys(roles);
-    const isUnfinished = marker === roles.marker.incomplete;
+    const isUnfinished = checkpointValue === roles.signer.incomplete;
     throw new Error(plan.mayDiscard ? describeForeignData(sides, isUnfinished) : describeOccupiedTarget(sides));
   }
 
   const client = task.own(new ByteClient(isFenced ? roles.fence.bypass(master) : master));
-  // Every transaction fails if another client has changed MARKER_KEY, so two movers can never both apply the same
+  // Every transaction fails if another client has changed CHECKPOINT_KEY, so two movers can never both apply the same
   // commands.
-  await client.ask('WATCH', MARKER_KEY);
-  if ((await readMarker(client)) !== marker) throw new Error(`Another client has changed the key ${MARKER_KEY}.`);
+  await client.ask('WATCH', CHECKPOINT_KEY);
+  if ((await readCheckpointKey(client)) !== checkpointValue)
+    throw new Error(`Another client has changed the key ${CHECKPOINT_KEY}.`);
 
   const source = await roles.writer.source();
   const info = await roles.writer.infoOf(source);
@@ -71,20 +72,20 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   } else {
     await assertCapacity(roles, info, master);
     onCopying();
-    if (isDiscarded) await deleteAll(client, roles.marker.incomplete);
+    if (isDiscarded) await deleteAll(client, roles.signer.incomplete);
     link = task.own(await SourceLink.open(source));
     const { header, bytes } = await peekHeader(link.dump());
-    await Promise.all([client.select(0), client.ask('SET', MARKER_KEY, roles.marker.incomplete)]);
+    await Promise.all([client.select(0), client.ask('SET', CHECKPOINT_KEY, roles.signer.incomplete)]);
     await load(client, dumpToCommands(bytes, engineOf(await queryInfo(master))), task);
     checkpoint = { ...checkpointOfDump(link, header.aux), evictions };
     await Promise.all([
       client.ask('UNWATCH'),
       client.ask('SELECT', '0'),
-      client.ask('SET', MARKER_KEY, roles.marker.encode(checkpoint)),
+      client.ask('SET', CHECKPOINT_KEY, roles.signer.encode(checkpoint)),
     ]);
-    await client.ask('WATCH', MARKER_KEY);
+    await client.ask('WATCH', CHECKPOINT_KEY);
   }
-  const sink = new MasterSink(client, roles.marker, new ExpiryProbes(hashesWithFieldTtls(info) > 0), evictions);
+  const sink = new MasterSink(client, roles.signer, new ExpiryProbes(hashesWithFieldTtls(info) > 0), evictions);
   const sync = await startCommandSync(roles, master, { link, checkpoint, sink, task });
   return { sync, follower: new MasterFollower(roles, master, client, isFenced, evictions) };
 }
@@ -94,12 +95,12 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
  * key, which the mover writes once the initial copy has finished. A complete copy can still be far behind.
  */
 export async function hasCompleteCopy(roles: Roles): Promise<boolean> {
-  return roles.marker.decode(await query(await roles.follower.masterEndpoint(), 'GET', MARKER_KEY)) !== undefined;
+  return roles.signer.decode(await query(await roles.follower.masterEndpoint(), 'GET', CHECKPOINT_KEY)) !== undefined;
 }
 
-async function readMarker(client: ByteClient): Promise<unknown> {
+async function readCheckpointKey(client: ByteClient): Promise<unknown> {
   // An application can have stored a value of another type under the key.
-  return (await client.ask('TYPE', MARKER_KEY)) === 'string' ? client.ask('GET', MARKER_KEY) : null;
+  return (await client.ask('TYPE', CHECKPOINT_KEY)) === 'string' ? client.ask('GET', CHECKPOINT_KEY) : null;
 }
 
 async function countKeys({ writer, follower, followerName: side }: Roles): Promise<CountedSides> {
@@ -122,8 +123,8 @@ async function load(client: ByteClient, batches: ReturnType<typeof dumpToCommand
 }
 
 async function deleteAll(client: ByteClient, incomplete: string): Promise<void> {
-  // With this marker, a partly deleted copy is never resumed, but can be discarded again.
-  await Promise.all([client.select(0), client.ask('SET', MARKER_KEY, incomplete)]);
+  // With this value, a partly deleted copy is never resumed, but can be discarded again.
+  await Promise.all([client.select(0), client.ask('SET', CHECKPOINT_KEY, incomplete)]);
   await client.ask('FUNCTION', 'FLUSH').catch(nullIfUnavailable);
   if ((await client.ask('FLUSHALL', 'ASYNC').catch(nullIfUnavailable)) !== null) return;
   // Some charts disable FLUSHALL.
@@ -186,7 +187,7 @@ class MasterFollower implements Follower {
     // The write changes nothing, but it makes the replication stream select database 0.
     const [, , info] = await Promise.all([
       client.select(0),
-      client.ask('APPEND', MARKER_KEY, ''),
+      client.ask('APPEND', CHECKPOINT_KEY, ''),
       client.info('replication'),
     ]);
     return { ...positionIn(info), database: 0 };

@@ -4,8 +4,8 @@ import { CommandFramer } from '../../replication/framer.js';
 import { quoteKey } from '../../replication/rdb/refusals.js';
 import type { ReplicaLink } from '../../replication/replica-link.js';
 import { type ByteClient, errorIn, ServerError } from '../byte-client.js';
+import { CHECKPOINT_KEY, type CheckpointSigner } from '../checkpoint-signer.js';
 import type { Checkpoint, EvictionCount } from '../decide/sync-plan.js';
-import { MARKER_KEY, type Marker } from '../marker.js';
 import type { ExpiryProbes } from './expiry-probes.js';
 import type { KeyCopy } from './key-reader.js';
 import type { StreamWrite, TranslatedWrite } from './stream-write.js';
@@ -57,22 +57,22 @@ export class LinkSink implements Sink {
 
 /**
  * Sends commands to a master as an ordinary client. Each transaction also stores the checkpoint (the position from
- * which copying resumes) in the key `MARKER_KEY`.
+ * which copying resumes) in the key `CHECKPOINT_KEY`.
  */
 export class MasterSink implements Sink {
-  /** @param client a connection that already watches `MARKER_KEY`, so that a write by another client is detected */
+  /** @param client a connection that already watches `CHECKPOINT_KEY`, so that a write by another client is detected */
   constructor(
     private readonly client: ByteClient,
-    private readonly marker: Marker,
+    private readonly signer: CheckpointSigner,
     private readonly probes: ExpiryProbes,
     private readonly evictions: EvictionCount,
   ) {}
 
   async apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<StreamWrite>> {
-    // MARKER_KEY is deleted first, so that SWAPDB cannot move it to another database.
+    // CHECKPOINT_KEY is deleted first, so that SWAPDB cannot move it to another database.
     const commands: Argument[][] = [
       ['SELECT', '0'],
-      ['DEL', MARKER_KEY],
+      ['DEL', CHECKPOINT_KEY],
     ];
     const checks = writes.map((write, index) => {
       if (write.database !== (writes[index - 1]?.database ?? 0)) commands.push(['SELECT', String(write.database)]);
@@ -84,7 +84,7 @@ export class MasterSink implements Sink {
     });
     commands.push(
       ['SELECT', '0'],
-      ['SET', MARKER_KEY, this.marker.encode({ ...checkpoint, evictions: this.evictions })],
+      ['SET', CHECKPOINT_KEY, this.signer.encode({ ...checkpoint, evictions: this.evictions })],
     );
     const replies = await this.execute(commands);
     const suspects = checks.filter(({ write, start, probesEnd, end }) => {
@@ -96,9 +96,9 @@ export class MasterSink implements Sink {
   }
 
   async replace({ database, key, commands }: KeyCopy): Promise<string | undefined> {
-    // Skip MARKER_KEY. Every transaction overwrites it anyway, and it is watched, so writing it here would cancel the
+    // Skip CHECKPOINT_KEY. Every transaction overwrites it anyway, and it is watched, so writing it here would cancel the
     // next transaction.
-    if (database === 0 && String(key) === MARKER_KEY) return undefined;
+    if (database === 0 && String(key) === CHECKPOINT_KEY) return undefined;
     try {
       await Promise.all([['SELECT', String(database)], ...commands].map((command) => this.client.execute(command)));
       return undefined;
@@ -110,12 +110,12 @@ export class MasterSink implements Sink {
 
   private async execute(commands: readonly Argument[][]): Promise<readonly Reply[]> {
     const { client } = this;
-    const [replies] = await Promise.all([client.tryTransaction(commands), client.ask('WATCH', MARKER_KEY)]);
-    if (replies === null) throw new Error(`Another client has changed the key ${MARKER_KEY}.`);
+    const [replies] = await Promise.all([client.tryTransaction(commands), client.ask('WATCH', CHECKPOINT_KEY)]);
+    if (replies === null) throw new Error(`Another client has changed the key ${CHECKPOINT_KEY}.`);
     // Commands after a failed SELECT have run in the wrong database.
     const failed = commands.findIndex(([name], index) => name === 'SELECT' && errorIn(replies[index] ?? null));
     if (failed < 0) return replies;
-    await client.ask('DEL', MARKER_KEY);
+    await client.ask('DEL', CHECKPOINT_KEY);
     throw new Error(`The destination of the copy has no database ${commands[failed]?.[1]}.`);
   }
 }

@@ -45,7 +45,7 @@ export async function stoppedWithOneBehind(
   behind: string,
 ): Promise<void> {
   await fill(rehearsal, master);
-  // Wait for position marks.
+  // Wait for position stamps.
   await sleep(3000);
   rehearsal.killServer(behind, 'SIGSTOP');
   // The commands are identical, so only the byte count distinguishes the positions.

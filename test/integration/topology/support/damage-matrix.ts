@@ -72,7 +72,7 @@ class DamagedTopology {
     await write(OLD, [ahead, behind]);
     for (const pod of hasSnapshots ? [] : rehearsal.servers) await rewrite(rehearsal, pod);
     await write(RECENT, [ahead, behind]);
-    // Wait for a mark.
+    // Wait for a stamp.
     await sleep(2500);
     if (hasSnapshots) await view.redis(behind, 'SAVE');
     rehearsal.killServer(behind, 'SIGSTOP');
@@ -119,7 +119,7 @@ class DamagedTopology {
   private async followRunbook(): Promise<string> {
     const recover = (...options: string[]) => commandFor(this.rehearsal).run(['recover', 'cache', '--yes', ...options]);
     const first = await recover();
-    // If no file has a mark left, the operator chooses. This test only adds keys, so their number decides.
+    // If no file has a stamp left, the operator chooses. This test only adds keys, so their number decides.
     const [, state] = /No server is recommended.*--state (\w+)/.exec(first.stderr) ?? [];
     const [fullest] = [...first.stdout.matchAll(/^(cache-\d) +stopped +(\d+)/gm)].sort(
       (a, b) => Number(b[2]) - Number(a[2]),
@@ -189,8 +189,8 @@ export async function checkDamagesOf(file: string, props: RedisSentinelProps, ha
       // Only a lost end removes writes from a file for good. Any other loss needs an operator's consent.
       const hasLostEnd = file.endsWith('.incr.aof') && name !== 'corrupted in the middle';
       if (keys < ALL_KEYS && !hasLostEnd) expect.soft(report, recovery).toBeDefined();
-      // A salvage resumes at the first mark after an overwritten part, so it adds at least the last keys. The lagging
-      // replica wins instead if an earlier mark follows its damage, and saves even more.
+      // A salvage resumes at the first stamp after an overwritten part, so it adds at least the last keys. The lagging
+      // replica wins instead if an earlier stamp follows its damage, and saves even more.
       if (file.endsWith('.incr.aof') && !hasLostEnd && count === 3)
         expect.soft(keys, recovery).toBeGreaterThanOrEqual(keysByEngine + LAST.length);
       if (keys < ALL_KEYS - LAST.length && report) expect.soft(report, recovery).toMatch(/MISSING|ALTERED/);

@@ -96,7 +96,7 @@ export class PreparedVolumes {
   private async writeAndSave(history: History, state: keyof typeof WRITES): Promise<void> {
     const { rehearsal, kind } = history;
     await history.write(WRITES[state]);
-    await sleep(2500); // Wait for a mark, or for the note about received data.
+    await sleep(2500); // Wait for a stamp, or for the note about received data.
     for (const pod of rehearsal.servers) {
       rehearsal.freeze(pod);
       await cp(onVolume(rehearsal, pod), join(this.folder, kind, state, pod), { recursive: true });

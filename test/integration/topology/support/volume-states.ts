@@ -56,7 +56,7 @@ export class VolumeStates {
       (await rehearsal.view.info(pod, 'persistence')).aof_rewrite_in_progress === '0';
     for (const pod of rehearsal.servers) await rehearsal.until(() => isStored(pod), `${pod} is rewriting its files`);
     await addKeys(rehearsal, master, state, keys, rehearsal.servers);
-    await sleep(2500); // Wait for a mark.
+    await sleep(2500); // Wait for a stamp.
     for (const pod of rehearsal.servers)
       cpSync(onVolume(rehearsal, pod), join(this.saved, state, pod), { recursive: true, filter: isStable });
   }

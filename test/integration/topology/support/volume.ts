@@ -105,7 +105,7 @@ export async function untilOnDisk(rehearsal: Rehearsal, pods = rehearsal.servers
 
 /**
  * Overwrites 3,500 bytes with zeros, just before the last occurrence of `text`. A salvage drops all writes from the damage
- * to the next mark, so damage earlier in a batch of writes would cost the rest of that batch.
+ * to the next stamp, so damage earlier in a batch of writes would cost the rest of that batch.
  */
 export function damageLastWrites(file: string, text: string): void {
   const content = readFileSync(file);
@@ -113,9 +113,9 @@ export function damageLastWrites(file: string, text: string): void {
   writeFileSync(file, content.fill(0, last - 3800, last - 300));
 }
 
-/** Waits until a mark follows the last write in each server's append-only file. */
-export function untilMarked(rehearsal: Rehearsal): Promise<void> {
-  const endsInMark = (pod: string) =>
+/** Waits until a stamp follows the last write in each server's append-only file. */
+export function untilStamped(rehearsal: Rehearsal): Promise<void> {
+  const endsInStamp = (pod: string) =>
     /agent:mark\r\n\*1\r\n\$4\r\nEXEC\r\n$/.test(readFileSync(appendOnlyFile(rehearsal, pod, 'incr'), 'latin1'));
-  return rehearsal.until(() => rehearsal.servers.every(endsInMark), 'no mark follows the writes');
+  return rehearsal.until(() => rehearsal.servers.every(endsInStamp), 'no stamp follows the writes');
 }

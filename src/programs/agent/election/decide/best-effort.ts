@@ -121,7 +121,7 @@ function whyNotBest(observed: ObservedState, { promises, since, best, missing }:
 const UNRANKED =
   "the data files have lost their ends, so their positions cannot be read. See the runbook 'A damaged data file'";
 
-/** Each server rewrites its AOF at another time, so the size of a file without a mark is not comparable. */
+/** Each server rewrites its AOF at another time, so the size of a file without a stamp is not comparable. */
 function hasUnrankedRival(promises: readonly Promised[], { position: best }: Promised): boolean {
   const others = promises.map(({ position }) => position).filter((other) => other !== best && other.epoch > 0);
   return (

@@ -147,7 +147,7 @@ export function adoptSentinelFailover(observed: ObservedState, member: Member): 
 
 /**
  * Returns the record from which to derive the position of the volume. If the Sentinels performed a failover while this
- * agent was down, only the marks in the AOF show that term.
+ * agent was down, only the stamps in the AOF show that term.
  */
 export function withUnrecordedTerm(observed: ObservedState, record: EpochRecord): EpochRecord {
   const { term } = record;

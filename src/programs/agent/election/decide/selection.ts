@@ -45,7 +45,7 @@ const PROMISE_WAIT_MS = 2000;
  * | A server that has not promised is master, or may have newer data | Wait |
  * | A server that has not promised does not reply | Wait for 3 s, and then while the Sentinels report it as a working master |
  * | A server's files cannot be read, and no server has their data | Wait |
- * | The best files have lost their ends, and one has no mark left | Wait for an operator |
+ * | The best files have lost their ends, and one has no stamp left | Wait for an operator |
  * | The most up-to-date server is a running replica or the last master, or a majority has promised | Choose that server, if it has data |
  * | `cache`: no server has data | Choose an empty server once all have promised, or else after 30 s, unless a silent server's Sentinel replies |
  */
@@ -220,7 +220,7 @@ function compareData(one: Position, other: Position): number {
     const extent = ({ estimate }: Position) => estimate ?? Number.MAX_SAFE_INTEGER;
     return one.file && other.file ? compareFiles(one.file, other.file) : byRole || extent(one) - extent(other);
   }
-  // A running server needs no time to load, so it wins unless the file has a mark that the running server has missed.
+  // A running server needs no time to load, so it wins unless the file has a stamp that the running server has missed.
   const offsetOf = ({ stream, file, epoch }: Position) => stream?.offset ?? (file?.epoch === epoch ? file.offset : 0);
   return offsetOf(one) - offsetOf(other) || (one.stream ? 1 : -1);
 }

@@ -60,7 +60,7 @@ export function waitForSalvage(
 ): Selection | undefined {
   const endsLater = ({ ordinal, term, position: { file, estimate = 0 } }: Promised) => {
     if (!file) return best.estimate !== undefined && estimate > best.estimate;
-    // Only a master's marks count, because it can encode the commands after a mark differently from its replicas.
+    // Only a master's stamps count, because it can encode the commands after a stamp differently from its replicas.
     const end = term.master === ordinal ? { ...file, bytes: 0 } : file;
     return !(best.file && compareFiles(best.file, end) >= 0);
   };

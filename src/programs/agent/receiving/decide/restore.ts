@@ -90,7 +90,7 @@ export function withMissed({ epochRecord }: ReceivingState, load: LoadRecord, se
  * Returns the local server's position, raised above that of every server that has missed the last restore.
  *
  * **Invariant: after a restore, restored data outranks replaced data in every election.** Files cannot show that, because
- * a snapshot never has a mark, and a new append-only file has none until a master writes it. The record can: a server
+ * a snapshot never has a stamp, and a new append-only file has none until a master writes it. The record can: a server
  * that loaded the whole backup has every write of the epoch in which the restore ended.
  */
 export function withRestoredData({ plan, incarnation, data }: ObservedState, position: Position): Position {

@@ -18,13 +18,13 @@ const CATCH_UP_POLL_MS = 200;
  * their replies.
  */
 const PROPAGATION_POLL_MS = 50;
-/** How often an idle master writes its epoch and offset into the AOF (see storage/marks.ts). */
-const IDLE_MARK_MS = 10_000;
+/** How often an idle master writes its epoch and offset into the AOF (see storage/stamps.ts). */
+const IDLE_STAMP_MS = 10_000;
 /**
  * The amount by which `rdb_changes_since_last_save` increases when the agent writes the epoch and offset into the AOF.
- * The agent makes two changes: it sets a key and deletes it again (see storage/marks.ts).
+ * The agent makes two changes: it sets a key and deletes it again (see storage/stamps.ts).
  */
-export const MARK_CHANGES = 2;
+export const STAMP_CHANGES = 2;
 /**
  * The shortest gap between two regular polls, as a fraction of the polling interval. It is below 1 because regular
  * polls may run early (see common/periodic.ts). A poll that follows sooner is an extra poll, requested by another part
@@ -48,7 +48,7 @@ export interface MaintenanceMemory {
    * The agent's last write of the master's epoch and offset into the AOF. `changes` is the server's change counter
    * after that write, and `files` identifies the AOFs that received it.
    */
-  readonly mark?: {
+  readonly stamp?: {
     readonly epoch: number;
     readonly offset: number;
     readonly changes: number;
@@ -67,13 +67,13 @@ export interface MaintenanceState {
 /**
  * Performs the routine tasks for a running server:
  * - Sets its `replica-priority`.
- * - Writes position marks, which record the master's epoch and offset in the AOF (see storage/marks.ts).
+ * - Writes position stamps, which record the master's epoch and offset in the AOF (see storage/stamps.ts).
  * - Records on the volume whether the data file is complete and up to date.
  *
  * | Condition | Action |
  * |---|---|
  * | The server has become master | Set its priority to 0, so that it is not promotable after a demotion until it is in sync |
- * | The server is a writable master with persistence and enough replicas | Write a position mark when the epoch or the data changes, when a server has synced or rewritten its AOF, and at least every 10 s |
+ * | The server is a writable master with persistence and enough replicas | Write a position stamp when the epoch or the data changes, when a server has synced or rewritten its AOF, and at least every 10 s |
  * | `async`: the master reports that this replica is far behind another server | Set its priority to 0 |
  * | The server is a replica in sync | Set its priority to 100 |
  * | The server is a replica with persistence, and is loading a full sync or resuming from a snapshot | Record on the volume that the data file is outdated |
@@ -113,43 +113,43 @@ function maintainMaster(
     log.push(event('priority', { value: 0, reason: 'master' }));
   }
   if (observed.promoteOrdered && writableEpoch !== undefined) orders.push({ do: 'forget-promote' });
-  let mark = maintenance.mark;
+  let stamp = maintenance.stamp;
   let why = 'master';
-  let isMarkUrgent = false;
+  let isStampUrgent = false;
   if (observed.plan.persistent && writableEpoch !== undefined) {
     const epoch = writableEpoch;
-    // Only an INFO from after the last mark shows whether the data has changed since.
-    const hasNewerInfo = mark && infoAt(observed) - mark.at >= IDLE_POLL_MS * MIN_POLL_GAP_FRACTION;
-    // After a full sync or a rewrite, a file contains no mark until the next one is written.
+    // Only an INFO from after the last stamp shows whether the data has changed since.
+    const hasNewerInfo = stamp && infoAt(observed) - stamp.at >= IDLE_POLL_MS * MIN_POLL_GAP_FRACTION;
+    // After a full sync or a rewrite, a file contains no stamp until the next one is written.
     const replicas = info.replicas.filter(({ online }) => online).map(({ address }) => address);
     const reported = recentReports(observed).flatMap(({ aofId }) => aofId ?? []);
     const files = [aofIdOf(observed), ...reported, ...replicas];
-    const haveFilesChanged = mark?.files.length !== files.length || files.some((file) => !mark?.files.includes(file));
-    const idle = mark && observed.now - mark.at >= IDLE_MARK_MS;
+    const haveFilesChanged = stamp?.files.length !== files.length || files.some((file) => !stamp?.files.includes(file));
+    const idle = stamp && observed.now - stamp.at >= IDLE_STAMP_MS;
     const due =
-      !mark || mark.epoch !== epoch || haveFilesChanged || (hasNewerInfo && info.changes !== mark.changes) || idle;
-    // The bytes after a mark are comparable only if no two marks are equal.
-    const isUnique = mark?.epoch !== epoch || info.offset > mark.offset;
+      !stamp || stamp.epoch !== epoch || haveFilesChanged || (hasNewerInfo && info.changes !== stamp.changes) || idle;
+    // The bytes after a stamp are comparable only if no two stamps are equal.
+    const isUnique = stamp?.epoch !== epoch || info.offset > stamp.offset;
     if (due && isUnique && replicas.length >= observed.plan.minReplicas) {
-      orders.push({ do: 'mark', epoch, offset: info.offset, id: observed.incarnation?.record?.id });
-      mark = { epoch, offset: info.offset, changes: info.changes + MARK_CHANGES, files, at: observed.now };
-      why = 'master, position mark written';
-    } else isMarkUrgent = reported.some((file) => !mark?.files.includes(file));
+      orders.push({ do: 'stamp', epoch, offset: info.offset, id: observed.incarnation?.record?.id });
+      stamp = { epoch, offset: info.offset, changes: info.changes + STAMP_CHANGES, files, at: observed.now };
+      why = 'master, position stamp written';
+    } else isStampUrgent = reported.some((file) => !stamp?.files.includes(file));
   }
   const memory: MaintenanceState = {
-    maintenance: { role: 'master', file: holds, mark },
+    maintenance: { role: 'master', file: holds, stamp },
     saved: saved.seenAsMaster ? saved : { ...saved, seenAsMaster: true },
   };
   const sentinels = isEpochPropagating(observed) ? PROPAGATION_POLL_MS : IDLE_POLL_MS;
   const own =
-    isMarkUrgent || (mark?.epoch !== writableEpoch && isFirstMarkDue(observed, writableEpoch))
+    isStampUrgent || (stamp?.epoch !== writableEpoch && isFirstStampDue(observed, writableEpoch))
       ? PROPAGATION_POLL_MS
       : IDLE_POLL_MS;
   return { memory, orders, needs: { own, sentinels }, why, log };
 }
 
-/** Whether the master's replicas are about to connect. Until their files have a mark, a restart makes them incomparable. */
-function isFirstMarkDue(observed: ObservedState, epoch: number | undefined): boolean {
+/** Whether the master's replicas are about to connect. Until their files have a stamp, a restart makes them incomparable. */
+function isFirstStampDue(observed: ObservedState, epoch: number | undefined): boolean {
   const { persistent, minReplicas } = observed.plan;
   if (!persistent || epoch === undefined) return false;
   const joined = recentReports(observed).filter(({ term, server }) => term.epoch === epoch && server === 'running');

@@ -7,14 +7,14 @@ import type { ObservedState, ServerInfo, VolumeData } from '../../state/observed
 import { storedData } from '../../state/position.js';
 import { addressOf } from '../../state/reports.js';
 
-/** The longest time between two marks of a running agent, in whole seconds: while clients write, and on an idle master. */
-const MAX_MARK_GAP = { writing: 2, idle: 12 };
+/** The longest time between two stamps of a running agent, in whole seconds: while clients write, and on an idle master. */
+const MAX_STAMP_GAP = { writing: 2, idle: 12 };
 
 /** The data in a server's files. */
 export interface DataNote {
   /** The last term in which the server had current data. It has no master if that term is unknown. */
   readonly term: Term;
-  /** The ID in the data's marks. */
+  /** The ID in the data's stamps. */
   readonly incarnation?: string;
   /** The replication ID of the data, an offset that the data has reached, and the epoch at that time. */
   readonly stream?: { readonly epoch: number; readonly id: string; readonly offset: number };
@@ -102,18 +102,18 @@ export function continuesStream(
 
 /** The end of a copy's files. */
 export interface CopyEnd extends Pick<VolumeData, 'position' | 'snapshot'> {
-  /** See `MarkScanner.isIdle`. */
+  /** See `StampScanner.isIdle`. */
   readonly isIdle?: boolean;
-  /** See `MarkScanner.markedWritesEnd`. */
-  readonly markedWritesEnd?: number;
-  /** See `MarkScanner.unmarkedSeconds`. */
-  readonly unmarkedSeconds?: number;
+  /** See `StampScanner.stampedWritesEnd`. */
+  readonly stampedWritesEnd?: number;
+  /** See `StampScanner.unstampedSeconds`. */
+  readonly unstampedSeconds?: number;
 }
 
 /**
  * Whether a running server has the writes of a copy, except for those that an ordinary failover may lose.
  *
- * **Invariant: a mark stands for the end of a copy only if that mark is recent.** A master without an agent writes no marks.
+ * **Invariant: a stamp stands for the end of a copy only if that stamp is recent.** A master without an agent writes no stamps.
  * @param next the term of the server's data, as its master has recorded it
  */
 export function isCovered(
@@ -134,15 +134,15 @@ export function isCovered(
   const received = term.isWritable || !stream ? undefined : { ...stream, since: 0 };
   const stored = storedData({ ...observed, data: { there: true, position: end.position, received } });
   const position = storedPosition({ ...epochRecord, term }, plan.ordinal, stored);
-  const { markedWritesEnd, unmarkedSeconds = 0 } = end;
-  const marked = unmarkedSeconds <= MAX_MARK_GAP.writing ? markedWritesEnd : undefined;
-  const settled = end.position.epoch === term.epoch ? marked : position.estimate;
+  const { stampedWritesEnd, unstampedSeconds = 0 } = end;
+  const stamped = unstampedSeconds <= MAX_STAMP_GAP.writing ? stampedWritesEnd : undefined;
+  const settled = end.position.epoch === term.epoch ? stamped : position.estimate;
   // A proven election has every confirmed write, and a source sends a new head the writes that it lacks.
   const mayLoseWrites = term.isWritable ? plan.isDurable : !next.isWritable;
-  // Offsets also count Pub/Sub messages, which files lack. Long after a mark, those can outweigh any missing writes.
-  if (term.isWritable && !mayLoseWrites && next.epoch !== term.epoch && unmarkedSeconds > MAX_MARK_GAP.idle)
+  // Offsets also count Pub/Sub messages, which files lack. Long after a stamp, those can outweigh any missing writes.
+  if (term.isWritable && !mayLoseWrites && next.epoch !== term.epoch && unstampedSeconds > MAX_STAMP_GAP.idle)
     return false;
-  // A replica's last writes all count, but the marks that follow them do not.
+  // A replica's last writes all count, but the stamps that follow them do not.
   const needed = position.wasMaster || end.isIdle ? settled : undefined;
   const neededOffset = position.wasMaster && mayLoseWrites ? 0 : needed;
   const { id: streamId, offset: seenOffset } = stream ?? {};

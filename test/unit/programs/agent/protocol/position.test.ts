@@ -22,10 +22,10 @@ const UNREADABLE = { isUnreadable: true };
 const LATER = { maxEpoch: 6 };
 const NEW = { epoch: 0, maxEpoch: 0 };
 const WIPED = { epoch: 0, maxEpoch: 5 };
-const UNMARKED = { epoch: 1, maxEpoch: 5 };
+const UNSTAMPED = { epoch: 1, maxEpoch: 5 };
 const LONGER = fileAt(5, 10, { file: { epoch: 5, offset: 10, bytes: 7 } });
 const OTHER_STREAM = streamAt(5, 99, { stream: { id: 'other', offset: 99 } });
-const OLD_MARK = streamAt(5, 99, { file: { epoch: 4, offset: 99, bytes: 0 } });
+const OLD_STAMP = streamAt(5, 99, { file: { epoch: 4, offset: 99, bytes: 0 } });
 
 it.each<[string, 'first' | 'both' | 'neither', Position, Position]>([
   ['two offsets in one stream', 'first', streamAt(5, 11), streamAt(5, 10)],
@@ -41,12 +41,12 @@ it.each<[string, 'first' | 'both' | 'neither', Position, Position]>([
   ['the master and a replica with a longer file', 'first', fileAt(5, 10, MASTER), LONGER],
   ['a master without fsync and a replica', 'neither', fileAt(5, 10, { ...MASTER, ...LOSSY }), fileAt(5, 10)],
   ['a replica and a file that may lack writes', 'neither', fileAt(5, 11), fileAt(5, 10, LOSSY)],
-  ['a later mark and more bytes after an earlier one', 'first', fileAt(5, 11), LONGER],
-  ['more and fewer bytes after one mark', 'first', LONGER, fileAt(5, 10)],
+  ['a later stamp and more bytes after an earlier one', 'first', fileAt(5, 11), LONGER],
+  ['more and fewer bytes after one stamp', 'first', LONGER, fileAt(5, 10)],
   ['equal files', 'both', LONGER, LONGER],
-  ['marks of this term and of the previous one', 'first', fileAt(5, 1), fileAt(4, 99, { maxEpoch: 5 })],
-  ['two marks from before the term', 'neither', OLD_MARK, fileAt(4, 1, { maxEpoch: 5 })],
-  ['a marked and an unmarked file', 'neither', fileAt(5, 10), UNMARKED],
+  ['stamps of this term and of the previous one', 'first', fileAt(5, 1), fileAt(4, 99, { maxEpoch: 5 })],
+  ['two stamps from before the term', 'neither', OLD_STAMP, fileAt(4, 1, { maxEpoch: 5 })],
+  ['a stamped and an unstamped file', 'neither', fileAt(5, 10), UNSTAMPED],
   ['a stream and a file', 'neither', streamAt(5, 99), fileAt(5, 10)],
   ['a stream whose file has been read, and a file', 'first', streamAt(5, 99, LONGER), fileAt(5, 10)],
 ])('of %s, the position that covers the other is: %s', (_, result, first, second) => {
@@ -61,15 +61,15 @@ it.each<[string, boolean, Position, Position]>([
   ['has restarted', false, streamAt(5, 10), fileAt(5, 10)],
   ['has the same file', true, LONGER, LONGER],
   ['has a truncated file', false, LONGER, fileAt(5, 10)],
-  ['has lost its mark', false, LONGER, { epoch: 5, maxEpoch: 5 }],
+  ['has lost its stamp', false, LONGER, { epoch: 5, maxEpoch: 5 }],
   ["no longer has a master's file", false, fileAt(5, 10, MASTER), fileAt(5, 10)],
   ["has a master's file in a later term", true, fileAt(5, 10, MASTER), fileAt(5, 10, LATER)],
   ["has a master's truncated file in a later term", false, { ...LONGER, ...MASTER }, fileAt(5, 10, LATER)],
   ["has a master's damaged file in a later term", false, fileAt(5, 10, MASTER), fileAt(5, 10, { ...LATER, epoch: 0 })],
-  ['has the same unmarked file', true, UNMARKED, UNMARKED],
-  ['has lost the end of its unmarked file', false, UNMARKED, { ...UNMARKED, repair: 'torn' }],
-  ['has the same torn file', true, { ...UNMARKED, repair: 'torn' }, { ...UNMARKED, repair: 'torn' }],
-  ['has lost its unmarked file', false, UNMARKED, WIPED],
+  ['has the same unstamped file', true, UNSTAMPED, UNSTAMPED],
+  ['has lost the end of its unstamped file', false, UNSTAMPED, { ...UNSTAMPED, repair: 'torn' }],
+  ['has the same torn file', true, { ...UNSTAMPED, repair: 'torn' }, { ...UNSTAMPED, repair: 'torn' }],
+  ['has lost its unstamped file', false, UNSTAMPED, WIPED],
 ])('a chosen server that %s still holds its data: %s', (_, holds, reported, now) => {
   expect(stillHolds(now, reported)).toBe(holds);
 });
@@ -77,20 +77,20 @@ it.each<[string, boolean, Position, Position]>([
 describe('the position of a volume', () => {
   it.each<[string, number, Partial<StoredData>, Position]>([
     ['a replica', 1, {}, fileAt(5, 10)],
-    ['a replica without a mark', 1, { file: undefined }, UNMARKED],
-    ['a replica with an old mark', 1, { file: fileAt(4, 10).file }, fileAt(4, 10, { maxEpoch: 5 })],
-    ['a replica with a forged mark', 1, { file: fileAt(6, 10).file }, UNMARKED],
+    ['a replica without a stamp', 1, { file: undefined }, UNSTAMPED],
+    ['a replica with an old stamp', 1, { file: fileAt(4, 10).file }, fileAt(4, 10, { maxEpoch: 5 })],
+    ['a replica with a forged stamp', 1, { file: fileAt(6, 10).file }, UNSTAMPED],
     ['a replica without fsync', 1, { isSynced: false }, fileAt(5, 10, LOSSY)],
-    ['the master without a mark', 0, { file: undefined }, { epoch: 5, maxEpoch: 5, ...MASTER }],
+    ['the master without a stamp', 0, { file: undefined }, { epoch: 5, maxEpoch: 5, ...MASTER }],
     ['the master without fsync', 0, { isSynced: false }, fileAt(5, 10, { ...MASTER, ...LOSSY })],
     ['the master whose file predates a full sync', 0, { isOutdated: true }, fileAt(5, 10, LOSSY)],
     ['a replica with a shortened file', 1, SHORTENED, fileAt(5, 10, { ...SHORTENED, ...LOSSY })],
     ['the master with a shortened file', 0, SHORTENED, fileAt(5, 10, { ...SHORTENED, ...MASTER, ...LOSSY })],
     [
-      'the master that has lost its marks',
+      'the master that has lost its stamps',
       0,
       { ...SHORTENED, file: undefined },
-      { ...UNMARKED, ...SHORTENED, ...LOSSY },
+      { ...UNSTAMPED, ...SHORTENED, ...LOSSY },
     ],
     ['a replica with damaged files', 1, UNREADABLE, fileAt(5, 10, { ...UNREADABLE, epoch: 0 })],
     ['the master with damaged files', 0, UNREADABLE, fileAt(5, 10, { ...UNREADABLE, ...LOSSY, epoch: 0 })],
@@ -150,19 +150,19 @@ describe('the position in memory', () => {
 });
 
 it.each<[string, boolean, Position, Position]>([
-  ['has a later mark', false, fileAt(5, 10), fileAt(5, 11)],
-  ['has a later mark, but may have lost writes', true, fileAt(5, 10), fileAt(5, 11, LOSSY)],
-  ['has the only mark of the term', false, fileAt(4, 99), fileAt(5, 0)],
-  ['has the only mark', false, UNMARKED, fileAt(5, 0)],
-  ['is running beyond the last mark', false, fileAt(5, 10), streamAt(5, 11)],
-  ['is running at the last mark', true, fileAt(5, 10), streamAt(5, 10)],
-  ['is running, and has no later mark', true, fileAt(5, 10), streamAt(5, 11, { ...LONGER, hasReadFile: true })],
+  ['has a later stamp', false, fileAt(5, 10), fileAt(5, 11)],
+  ['has a later stamp, but may have lost writes', true, fileAt(5, 10), fileAt(5, 11, LOSSY)],
+  ['has the only stamp of the term', false, fileAt(4, 99), fileAt(5, 0)],
+  ['has the only stamp', false, UNSTAMPED, fileAt(5, 0)],
+  ['is running beyond the last stamp', false, fileAt(5, 10), streamAt(5, 11)],
+  ['is running at the last stamp', true, fileAt(5, 10), streamAt(5, 10)],
+  ['is running, and has no later stamp', true, fileAt(5, 10), streamAt(5, 11, { ...LONGER, hasReadFile: true })],
   ['has restarted while the master kept running', true, streamAt(5, 11), fileAt(5, 11)],
 ])('a master covers a replica that %s: %s', (_, expected, master, other) => {
   expect(covers({ ...master, ...MASTER, epoch: 5, maxEpoch: 5 }, other)).toBe(expected);
 });
 
-it('a file with a gap is covered only by a file with the same mark, because the gap may hide a later one', () => {
+it('a file with a gap is covered only by a file with the same stamp, because the gap may hide a later one', () => {
   const withGap = (epoch: number) => fileAt(5, 10, { file: { epoch, offset: 10, bytes: 1, hasGap: true } });
   expect(covers(LONGER, withGap(5))).toBe(true);
   expect(covers(LONGER, withGap(4))).toBe(false);
@@ -178,7 +178,7 @@ it.each<[string, boolean, Position, Position]>([
   ['a replica beside an equal replica', true, LONGER, { ...LONGER }],
   ['the master', true, { ...LONGER, ...MASTER }, fileAt(5, 10)],
   ['a replica beside an intact master', false, LONGER, fileAt(5, 10, MASTER)],
-  ["a replica with a mark that the master's file lacks", true, fileAt(5, 11), fileAt(5, 10, MASTER)],
+  ["a replica with a stamp that the master's file lacks", true, fileAt(5, 11), fileAt(5, 10, MASTER)],
 ])('the file of %s counts as the longest: %s', (_, expected, holder, other) => {
   expect(hasLongestFile(holder, [holder, other])).toBe(expected);
 });

@@ -177,7 +177,7 @@ describe('passwords of application users', () => {
     ['simple', 'simple'],
     ['quotes with ACL and shell metacharacters', AWKWARD],
     ['512 characters', 'ä'.repeat(512)],
-    ['a single quotation mark', '"'],
+    ['a single quotation stamp', '"'],
     ['a single backslash', '\\'],
     ['an ACL keyword', 'nopass'],
     ['a string that looks like a hash', `#${'a'.repeat(64)}`],

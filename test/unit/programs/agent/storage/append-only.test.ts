@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { MARK_KEY } from '../../../../../src/contract/agent-keys.js';
+import { STAMP_KEY } from '../../../../../src/contract/agent-keys.js';
 import {
   formatManifest,
   isWritingFirstAof,
@@ -12,7 +12,7 @@ import {
 } from '../../../../../src/programs/agent/storage/append-only.js';
 import { formatChecked } from '../../../../../src/programs/agent/storage/durable-files.js';
 import { CHECKSUMS_FILE, checkIncrements } from '../../../../../src/programs/agent/storage/increments.js';
-import { markCommands } from '../../../../../src/programs/agent/storage/marks.js';
+import { stampCommands } from '../../../../../src/programs/agent/storage/stamps.js';
 import { MANIFEST } from '../../../../../src/redis/aof-manifest.js';
 import { temporary } from '../../../../support/agent/engine.js';
 import { volumeWith } from '../../../../support/agent/faulty-disk.js';
@@ -21,12 +21,12 @@ const command = (...words: string[]) =>
   [`*${words.length}`, ...words.flatMap((word) => [`$${word.length}`, word])].map((line) => `${line}\r\n`).join('');
 const SELECT = command('SELECT', '0');
 const INCR = command('INCR', 'counter');
-const mark = (at: string, id = 'own') => {
+const stamp = (at: string, id = 'own') => {
   const [epoch = 0, offset = 0] = at.split('/').map(Number);
-  return markCommands({ epoch, offset, id }).reduce((text, words) => text + command(...words), SELECT);
+  return stampCommands({ epoch, offset, id }).reduce((text, words) => text + command(...words), SELECT);
 };
-/** The number of bytes that are counted in a mark's transaction after the SET. */
-const REST = command('DEL', MARK_KEY).length;
+/** The number of bytes that are counted in a stamp's transaction after the SET. */
+const REST = command('DEL', STAMP_KEY).length;
 
 async function positionOf(...files: string[]) {
   return (await check(files)).position;
@@ -50,33 +50,33 @@ async function check(files: readonly string[], original = '') {
 }
 
 it.each<[string, string, number, boolean]>([
-  ['the first mark, which follows the base file', mark('3/100') + mark('3/200'), 100, true],
-  ['the mark after the last write', mark('3/100') + INCR + mark('3/200') + mark('3/300'), 200, true],
-  ['that mark if a later write has none yet', mark('3/100') + INCR + mark('3/200') + INCR, 200, false],
+  ['the first stamp, which follows the base file', stamp('3/100') + stamp('3/200'), 100, true],
+  ['the stamp after the last write', stamp('3/100') + INCR + stamp('3/200') + stamp('3/300'), 200, true],
+  ['that stamp if a later write has none yet', stamp('3/100') + INCR + stamp('3/200') + INCR, 200, false],
   [
-    'a later offset than that of an outdated mark',
-    mark('3/100') + INCR + mark('3/101'),
+    'a later offset than that of an outdated stamp',
+    stamp('3/100') + INCR + stamp('3/101'),
     100 + REST + INCR.length,
     true,
   ],
-  ['the start of an epoch without writes', mark('3/100') + mark('4/200'), 0, true],
-])('the marked writes end at %s', async (_, file, markedWritesEnd, isIdle) => {
-  expect(await check([file])).toMatchObject({ markedWritesEnd, isIdle });
+  ['the start of an epoch without writes', stamp('3/100') + stamp('4/200'), 0, true],
+])('the stamped writes end at %s', async (_, file, stampedWritesEnd, isIdle) => {
+  expect(await check([file])).toMatchObject({ stampedWritesEnd, isIdle });
 });
 
-it('the position is the latest mark plus the number of bytes after it', async () => {
-  expect(await positionOf(`${INCR}${mark('4/100')}${INCR}${mark('4/200')}`)).toEqual({
+it('the position is the latest stamp plus the number of bytes after it', async () => {
+  expect(await positionOf(`${INCR}${stamp('4/100')}${INCR}${stamp('4/200')}`)).toEqual({
     epoch: 4,
     offset: 200,
     bytes: REST,
   });
   const bytes = REST + 2 * INCR.length;
-  expect(await positionOf(`${mark('4/200')}${INCR}${INCR}`)).toEqual({ epoch: 4, offset: 200, bytes });
+  expect(await positionOf(`${stamp('4/200')}${INCR}${INCR}`)).toEqual({ epoch: 4, offset: 200, bytes });
 });
 
-it('ignores an application key whose name ends like the key of the mark', async () => {
-  const foreign = command('SET', `shop:${MARK_KEY}`, '9/900');
-  expect(await positionOf(`${mark('4/200')}${foreign}`)).toEqual({
+it('ignores an application key whose name ends like the key of the stamp', async () => {
+  const foreign = command('SET', `shop:${STAMP_KEY}`, '9/900');
+  expect(await positionOf(`${stamp('4/200')}${foreign}`)).toEqual({
     epoch: 4,
     offset: 200,
     bytes: REST + foreign.length,
@@ -84,47 +84,51 @@ it('ignores an application key whose name ends like the key of the mark', async 
 });
 
 it('does not count SELECT, which each server writes at different places', async () => {
-  const plain = await positionOf(`${mark('4/200')}${INCR}${INCR}`);
-  expect(await positionOf(`${mark('4/200')}${SELECT}${INCR}${SELECT}${INCR}`)).toEqual(plain);
+  const plain = await positionOf(`${stamp('4/200')}${INCR}${INCR}`);
+  expect(await positionOf(`${stamp('4/200')}${SELECT}${INCR}${SELECT}${INCR}`)).toEqual(plain);
   // During an AOF rewrite there are two incremental files.
-  expect(await positionOf(`${mark('4/200')}${INCR}`, `${SELECT}${INCR}`)).toEqual(plain);
-  expect(await positionOf(INCR, `${mark('4/200')}${INCR}`, INCR)).toEqual(plain);
+  expect(await positionOf(`${stamp('4/200')}${INCR}`, `${SELECT}${INCR}`)).toEqual(plain);
+  expect(await positionOf(INCR, `${stamp('4/200')}${INCR}`, INCR)).toEqual(plain);
 });
 
 it('does not count timestamp annotations (aof-timestamp-enabled), which differ between servers', async () => {
   const [one, other] = ['#TS:1766079480\r\n', '#TS:1766079481\r\n'];
-  const plain = await positionOf(`${mark('4/200')}${INCR}${INCR}`);
-  expect(await positionOf(`${one}${mark('4/200')}${one}${INCR}${other}${INCR}`)).toEqual(plain);
-  expect(await positionOf(`${mark('4/200')}${INCR}`, `${one}${SELECT}${INCR}`)).toEqual(plain);
+  const plain = await positionOf(`${stamp('4/200')}${INCR}${INCR}`);
+  expect(await positionOf(`${one}${stamp('4/200')}${one}${INCR}${other}${INCR}`)).toEqual(plain);
+  expect(await positionOf(`${stamp('4/200')}${INCR}`, `${one}${SELECT}${INCR}`)).toEqual(plain);
 });
 
-it('measures the time from the last mark to the last write', async () => {
+it('measures the time from the last stamp to the last write', async () => {
   const at = (second: number) => `#TS:${1_766_079_000 + second}\r\n`;
-  const file = `${at(0)}${mark('4/200')}${at(5)}${mark('4/300')}${INCR}${at(25)}${INCR}`;
-  expect(await check([file])).toMatchObject({ unmarkedSeconds: 20 });
-  expect(await check([`${mark('4/200')}${INCR}`])).toMatchObject({ unmarkedSeconds: 0 });
+  const file = `${at(0)}${stamp('4/200')}${at(5)}${stamp('4/300')}${INCR}${at(25)}${INCR}`;
+  expect(await check([file])).toMatchObject({ unstampedSeconds: 20 });
+  expect(await check([`${stamp('4/200')}${INCR}`])).toMatchObject({ unstampedSeconds: 0 });
 });
 
 it('counts a binary value of any size, but not a truncated command, which the server also drops', async () => {
   const large = command('SET', 'large', randomBytes(9_000_000).toString('latin1'));
-  expect(await positionOf(`${mark('4/200')}${large}`)).toMatchObject({ epoch: 4, bytes: REST + large.length });
-  expect(await positionOf(`${mark('4/200')}${INCR.slice(0, 7)}`)).toMatchObject({ epoch: 4, bytes: REST });
-  expect(await positionOf(`${mark('4/100')}${mark('4/200').slice(0, -REST - 1)}`)).toMatchObject({ offset: 100 });
+  expect(await positionOf(`${stamp('4/200')}${large}`)).toMatchObject({ epoch: 4, bytes: REST + large.length });
+  expect(await positionOf(`${stamp('4/200')}${INCR.slice(0, 7)}`)).toMatchObject({ epoch: 4, bytes: REST });
+  expect(await positionOf(`${stamp('4/100')}${stamp('4/200').slice(0, -REST - 1)}`)).toMatchObject({ offset: 100 });
 });
 
 it.each([
-  ['a value', command('SET', 'note', mark('99/1'))],
-  ['a key', command('SET', `\r\n${mark('99/1')}`, '99/1/own')],
-  ['a value that is larger than a chunk', command('SET', 'note', mark('99/1').repeat(50_000))],
+  ['a value', command('SET', 'note', stamp('99/1'))],
+  ['a key', command('SET', `\r\n${stamp('99/1')}`, '99/1/own')],
+  ['a value that is larger than a chunk', command('SET', 'note', stamp('99/1').repeat(50_000))],
   ['a value that looks like SELECT', command('SET', 'note', SELECT)],
-])('a mark cannot be forged by %s, even with the right incarnation ID', async (_, stored) => {
-  expect(await positionOf(`${mark('4/200')}${stored}`)).toEqual({ epoch: 4, offset: 200, bytes: REST + stored.length });
+])('a stamp cannot be forged by %s, even with the right incarnation ID', async (_, stored) => {
+  expect(await positionOf(`${stamp('4/200')}${stored}`)).toEqual({
+    epoch: 4,
+    offset: 200,
+    bytes: REST + stored.length,
+  });
 });
 
-it('finds a mark at any position relative to the read chunks', async () => {
+it('finds a stamp at any position relative to the read chunks', async () => {
   for (let short = 20; short < 420; short += 23) {
     const filler = command('SET', 'a', 'x'.repeat(2 ** 20 - short));
-    expect(await positionOf(filler + mark('4/200') + INCR)).toEqual({
+    expect(await positionOf(filler + stamp('4/200') + INCR)).toEqual({
       epoch: 4,
       offset: 200,
       bytes: REST + INCR.length,
@@ -132,27 +136,27 @@ it('finds a mark at any position relative to the read chunks', async () => {
   }
 });
 
-it('counts the marks of a migrated or restored topology as ordinary writes', async () => {
-  const foreign = mark('99/1', 'other');
+it('counts the stamps of a migrated or restored topology as ordinary writes', async () => {
+  const foreign = stamp('99/1', 'other');
   const bytes = REST + foreign.length - (SELECT + command('MULTI') + command('EXEC')).length;
-  expect(await positionOf(`${mark('4/200')}${foreign}`)).toEqual({ epoch: 4, offset: 200, bytes });
+  expect(await positionOf(`${stamp('4/200')}${foreign}`)).toEqual({ epoch: 4, offset: 200, bytes });
 });
 
 it.each([
-  ['there is no mark', INCR],
+  ['there is no stamp', INCR],
   ['the file is empty', ''],
-  ['the mark key has a foreign value', command('SET', MARK_KEY, "somebody else's")],
-  ['all marks belong to another topology', mark('99/1', 'other') + command('SET', MARK_KEY, '99/2')],
+  ['the stamp key has a foreign value', command('SET', STAMP_KEY, "somebody else's")],
+  ['all stamps belong to another topology', stamp('99/1', 'other') + command('SET', STAMP_KEY, '99/2')],
 ])('the position is unknown if %s', async (_, file) => {
   expect(await positionOf(file)).toMatchObject({ epoch: 0, offset: 0 });
 });
 
-it('counts all writes of a file that has no mark', async () => {
+it('counts all writes of a file that has no stamp', async () => {
   expect(await positionOf(SELECT + INCR + INCR)).toEqual({ epoch: 0, offset: 0, bytes: 2 * INCR.length });
 });
 
-it('counts the unreadable bytes after the last mark, and reports that they may hide a later mark', async () => {
-  const position = await positionOf(`${mark('4/200')}???${INCR}`);
+it('counts the unreadable bytes after the last stamp, and reports that they may hide a later stamp', async () => {
+  const position = await positionOf(`${stamp('4/200')}???${INCR}`);
   expect(position).toEqual({ epoch: 4, offset: 200, bytes: REST + 3 + INCR.length, hasGap: true });
 });
 
@@ -163,7 +167,7 @@ it('ignores directories in the file names of the manifest', async () => {
 });
 
 describe('an incremental file', () => {
-  const START = `${mark('4/100')}${INCR}`;
+  const START = `${stamp('4/100')}${INCR}`;
   const VALUE = command('SET', 'key', 'v'.repeat(40));
   const TRANSACTION = `${command('MULTI')}${INCR}${INCR}${command('EXEC')}`;
   const POSITION = { epoch: 4, offset: 100, bytes: REST + INCR.length };
@@ -208,7 +212,12 @@ describe('an incremental file', () => {
 
   it.each([
     ['zeros before a later command', [`${START}\0\0\0${INCR}`], '', /is corrupt after byte/],
-    ['a length that swallows a later mark', [START + VALUE.replace('$40', '$9999') + mark('4/200')], '', /is corrupt/],
+    [
+      'a length that swallows a later stamp',
+      [START + VALUE.replace('$40', '$9999') + stamp('4/200')],
+      '',
+      /is corrupt/,
+    ],
     ['a length that swallows the rest', [START + VALUE.replace('$40', '$99') + INCR], START + VALUE + INCR, /checksum/],
     ['a changed value', [START + VALUE.replace('vv', 'vw')], START + VALUE, /does not match its checksum/],
     ['a torn tail before the writes of a later file', [START + VALUE.slice(0, -5), INCR], '', /is truncated/],
@@ -217,9 +226,9 @@ describe('an incremental file', () => {
     expect((await check(files, original)).fault).toMatch(fault);
   });
 
-  it('is readable again from the first mark after the damage', async () => {
-    const rest = `${mark('4/200')}${INCR}`;
-    const file = `${START}???${INCR}${mark('9/9', 'other')}${rest}`;
+  it('is readable again from the first stamp after the damage', async () => {
+    const rest = `${stamp('4/200')}${INCR}`;
+    const file = `${START}???${INCR}${stamp('9/9', 'other')}${rest}`;
     const { files, position } = await check([file]);
     expect(position).toEqual({ ...POSITION, offset: 200 });
     expect(files[0]?.readable).toEqual([

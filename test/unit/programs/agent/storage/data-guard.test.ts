@@ -18,13 +18,13 @@ import { MANIFEST } from '../../../../../src/redis/aof-manifest.js';
 import { checkEveryFault, volumeWith } from '../../../../support/agent/faulty-disk.js';
 import { fileAt, recordOf, reportOf, streamAt, termOf } from '../../../../support/agent/protocol.js';
 import { Scene } from '../support/scene.js';
-import { aofWith, DUMP, markAt } from './files.js';
+import { aofWith, DUMP, stampAt } from './files.js';
 
 const OLD = termOf(3, 0, { id: 'first' });
 const MASTER = { wasMaster: true };
 const OVERWRITTEN_MASTER = { ...streamAt(3, 10), ...MASTER, stream: { id: 'foreign', offset: 99 } };
-const UNMARKED = { epoch: 1, maxEpoch: 3 };
-const received = (id: string, offset: number) => ({ ...UNMARKED, received: { epoch: 3, id, offset, since: 1 } });
+const UNSTAMPED = { epoch: 1, maxEpoch: 3 };
+const received = (id: string, offset: number) => ({ ...UNSTAMPED, received: { epoch: 3, id, offset, since: 1 } });
 
 /** Returns the term that follows `term` if a server with this position wins. */
 function wonBy(position: Position, term = OLD): Term {
@@ -42,9 +42,9 @@ function afterSwitchovers(lacking: number[], first = OLD): Term {
 
 it.each<[string, Position, Term, boolean]>([
   ['a server that has missed five switchovers', fileAt(3, 9), afterSwitchovers([0, 0, 0, 0, 0]), false],
-  ['a server without a mark after a switchover', UNMARKED, afterSwitchovers([0]), false],
+  ['a server without a stamp after a switchover', UNSTAMPED, afterSwitchovers([0]), false],
   ['a master that has written after its promise', fileAt(3, 11, MASTER), afterSwitchovers([0]), true],
-  ['a master that has rewritten its file after its promise', { ...UNMARKED, ...MASTER }, afterSwitchovers([0]), true],
+  ['a master that has rewritten its file after its promise', { ...UNSTAMPED, ...MASTER }, afterSwitchovers([0]), true],
   [
     'a master that may have written during five switchovers',
     fileAt(3, 11, MASTER),
@@ -61,12 +61,12 @@ it.each<[string, Position, Term, boolean]>([
   ['a replica whose master has copied other data', streamAt(3, 10), wonBy(OVERWRITTEN_MASTER), true],
   ['a restarted replica that is behind', fileAt(3, 9), wonBy(streamAt(3, 10)), false],
   ['a restarted replica that is ahead', fileAt(3, 11), wonBy(fileAt(3, 10)), true],
-  ["a replica with a mark that its master's file has lost", fileAt(3, 11), wonBy(fileAt(3, 10, MASTER)), true],
+  ["a replica with a stamp that its master's file has lost", fileAt(3, 11), wonBy(fileAt(3, 10, MASTER)), true],
   ['a master that is ahead of a running replica', fileAt(3, 11, MASTER), wonBy(streamAt(3, 10)), true],
   ['a master that a restarted replica has replaced', fileAt(3, 11, MASTER), wonBy(fileAt(3, 10)), true],
   ['a master that a server of an older epoch has replaced', fileAt(3, 1, MASTER), wonBy(streamAt(2, 10)), true],
-  ['a server without a mark', UNMARKED, wonBy(fileAt(3, 10)), true],
-  ['a server without a mark, if its master has returned', UNMARKED, wonBy(fileAt(3, 10, MASTER)), false],
+  ['a server without a stamp', UNSTAMPED, wonBy(fileAt(3, 10)), true],
+  ['a server without a stamp, if its master has returned', UNSTAMPED, wonBy(fileAt(3, 10, MASTER)), false],
   ['any server, if the master is empty', fileAt(3, 1), wonBy({ epoch: 0, maxEpoch: 3 }), true],
   ['a server that was behind two elections ago', fileAt(3, 9), wonBy(streamAt(4, 50), wonBy(fileAt(3, 10))), false],
   ['a server that was ahead two elections ago', fileAt(3, 11), wonBy(streamAt(4, 50), wonBy(fileAt(3, 10))), true],
@@ -102,7 +102,7 @@ describe('the guard of a replica', () => {
     };
   });
 
-  const FILES = aofWith(markAt(10));
+  const FILES = aofWith(stampAt(10));
   const copiesIn = (dir: string) => readdirSync(join(dir, 'redis')).filter((name) => KEPT_COPY.test(name));
   const contentOf = (dir: string, folder: string) =>
     readFileSync(join(dir, 'redis', folder, FIRST_INCREMENT), 'latin1');
@@ -175,7 +175,7 @@ describe('the guard of a replica', () => {
     await replaceFiles(2, 'new');
     await replaceFiles(3, 'new');
     expect(copiesIn(dir)).toEqual([copy]);
-    expect(contentOf(dir, copy)).toBe(markAt(10));
+    expect(contentOf(dir, copy)).toBe(stampAt(10));
   });
 
   it('keeps the files if a sync replaces them while the guard waits for INFO', async () => {
@@ -191,7 +191,7 @@ describe('the guard of a replica', () => {
     await Promise.allSettled([joining]);
     await replaceFiles(2, 'new');
     expect(copiesIn(dir)).toEqual(['replaced-in-epoch-4']);
-    expect(contentOf(dir, 'replaced-in-epoch-4')).toBe(markAt(10));
+    expect(contentOf(dir, 'replaced-in-epoch-4')).toBe(stampAt(10));
   });
 
   it.each([
@@ -214,7 +214,7 @@ describe('the guard of a replica', () => {
     onTestFinished(() => link.mockRestore());
     const dir = volumeWith(FILES);
     await guarding(dir).start();
-    expect(contentOf(dir, 'held')).toBe(markAt(10));
+    expect(contentOf(dir, 'held')).toBe(stampAt(10));
     for (const _ of [1, 2]) await guarding(dir).guard.beforeDiscard();
     expect(copiesIn(dir)).toEqual(['replaced-in-epoch-3']);
   });
@@ -231,7 +231,7 @@ describe('the guard of a replica', () => {
     });
     const dir = volumeWith(FILES);
     await guarding(dir).start();
-    expect(contentOf(dir, 'held')).toBe(markAt(10));
+    expect(contentOf(dir, 'held')).toBe(stampAt(10));
   });
 
   it('starts a server whose files cannot be held only if the master has their data', async () => {
@@ -248,17 +248,17 @@ describe('the guard of a replica', () => {
       (dir, isDone) => {
         if (!isDone && !existsSync(join(dir, 'redis/held'))) return;
         expect(readdirSync(join(dir, 'redis/held'))).toHaveLength(3);
-        expect(contentOf(dir, 'held')).toBe(markAt(10));
+        expect(contentOf(dir, 'held')).toBe(stampAt(10));
       },
     ));
 
   it('never loses the held files that a sync replaced while the agent was down, whichever file call fails', () =>
     checkEveryFault(
-      { ...aofWith(markAt(20), 'held'), 'redis/dump.rdb': DUMP },
+      { ...aofWith(stampAt(20), 'held'), 'redis/dump.rdb': DUMP },
       (dir) => guarding(dir).start(),
       (dir, isDone) => {
         const folder = isDone || copiesIn(dir).length > 0 ? 'uncompared-in-epoch-3' : 'held';
-        expect(contentOf(dir, folder)).toBe(markAt(20));
+        expect(contentOf(dir, folder)).toBe(stampAt(20));
       },
     ));
 
@@ -271,7 +271,7 @@ describe('the guard of a replica', () => {
 
   it('deletes only covered copies after a day, and reports only the others', async () => {
     const names = ['covered-in-epoch-3', 'replaced-in-epoch-3', 'uncompared-in-epoch-3'];
-    const dir = volumeWith(Object.assign({}, ...names.map((name) => aofWith(markAt(10), name))));
+    const dir = volumeWith(Object.assign({}, ...names.map((name) => aofWith(stampAt(10), name))));
     const reportedAfter = async (hours: number) => {
       const later = Date.now() + hours * 3_600_000;
       const clock = vi.spyOn(Date, 'now').mockReturnValue(later);

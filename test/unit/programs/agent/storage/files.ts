@@ -1,5 +1,5 @@
 import { formatManifest } from '../../../../../src/programs/agent/storage/append-only.js';
-import { markCommands } from '../../../../../src/programs/agent/storage/marks.js';
+import { stampCommands } from '../../../../../src/programs/agent/storage/stamps.js';
 import { DataDirectory, FIRST_BASE, FIRST_INCREMENT } from '../../../../../src/programs/agent/storage/volume.js';
 import { emptyDump } from '../../../../../src/programs/replication/rdb/format.js';
 import { MANIFEST } from '../../../../../src/redis/aof-manifest.js';
@@ -7,10 +7,10 @@ import type { Files } from '../../../../support/agent/faulty-disk.js';
 
 export const DUMP = Buffer.concat(emptyDump()).toString('latin1');
 
-/** Returns the text of a mark of epoch 3. */
-export function markAt(offset: number, id?: string): string {
+/** Returns the text of a stamp of epoch 3. */
+export function stampAt(offset: number, id?: string): string {
   const encode = (word: string) => `$${word.length}\r\n${word}\r\n`;
-  return markCommands({ epoch: 3, offset, id })
+  return stampCommands({ epoch: 3, offset, id })
     .map((words) => `*${words.length}\r\n${words.map(encode).join('')}`)
     .join('');
 }

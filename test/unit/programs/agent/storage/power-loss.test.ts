@@ -13,9 +13,9 @@ import { DataDirectory } from '../../../../../src/programs/agent/storage/volume.
 import { VolumeFacts } from '../../../../../src/programs/agent/storage/volume-writes.js';
 import { checkEveryFault } from '../../../../support/agent/faulty-disk.js';
 import { recordOf } from '../../../../support/agent/protocol.js';
-import { aofWith, DUMP, inspect, markAt } from './files.js';
+import { aofWith, DUMP, inspect, stampAt } from './files.js';
 
-/** The ID of the data set. A salvage resumes only at marks that have it. */
+/** The ID of the data set. A salvage resumes only at stamps that have it. */
 const ID = 'k3f9q2';
 
 async function prepareStart(dataDir: string): Promise<void> {
@@ -43,19 +43,19 @@ describe('with an error or a power failure at any file call', { timeout: 60_000 
     ['outdated', { outdated: true }],
   ] as const)('the flag %s is on disk once it was reported as set', (fact, expected) =>
     checkEveryFault(
-      aofWith(markAt(10)),
+      aofWith(stampAt(10)),
       (dir) => new VolumeFacts(dir).write(fact, true),
       async (dir, isDone) => expect((await inspect(dir)).data).toMatchObject(isDone ? expected : {}),
     ),
   );
 
   it('a torn file never passes for an intact one', () =>
-    checkEveryFault(aofWith(`${markAt(10)}*3\r\n$3\r\nSE`), inspect, async (dir) =>
+    checkEveryFault(aofWith(`${stampAt(10)}*3\r\n$3\r\nSE`), inspect, async (dir) =>
       expect((await inspect(dir)).data).toMatchObject({ repair: 'torn', fault: undefined, position: { offset: 10 } }),
     ));
 
   it('intact files are never moved aside, and the snapshot of a planned stop is valid for one start', () =>
-    checkEveryFault({ ...aofWith(markAt(10)), 'redis.restart': '{}' }, prepareStart, async (dir, isDone) => {
+    checkEveryFault({ ...aofWith(stampAt(10)), 'redis.restart': '{}' }, prepareStart, async (dir, isDone) => {
       expect((await inspect(dir)).data).toMatchObject({ there: true, fault: undefined, position: { offset: 10 } });
       if (isDone) expect(existsSync(join(dir, 'redis.restart'))).toBe(false);
     }));
@@ -67,14 +67,14 @@ describe('with an error or a power failure at any file call', { timeout: 60_000 
 
   it('the conversion to snapshots leaves loadable data', () =>
     checkEveryFault(
-      { ...aofWith(markAt(10)), 'redis/dump.rdb': DUMP },
+      { ...aofWith(stampAt(10)), 'redis/dump.rdb': DUMP },
       (dir) => new DataDirectory(dir, true, true).finishConversion(),
       async (dir) => expect((await inspect(dir, true)).data).toMatchObject({ there: true, fault: undefined }),
     ));
 
   it('a salvage leaves the damaged or the salvaged files', () =>
     checkEveryFault(
-      aofWith(`${markAt(10, ID)}damage${markAt(20, ID)}`),
+      aofWith(`${stampAt(10, ID)}damage${stampAt(20, ID)}`),
       async (dir) => {
         const { volume, data } = await inspect(dir, false, ID);
         const plan = await planSalvage({ format: 'append-only', path: volume.aofDir }, ID, false);

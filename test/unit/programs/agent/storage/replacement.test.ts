@@ -33,7 +33,7 @@ function replacedAt(offset: number, stream = 'old'): Term {
 }
 
 it.each<[string, string, boolean, Term, boolean]>([
-  ['a master whose replica lacks only the writes after the last mark', 's0', false, replacedAt(500), true],
+  ['a master whose replica lacks only the writes after the last stamp', 's0', false, replacedAt(500), true],
   ['a master whose replica lacks earlier writes', 's0', false, replacedAt(499), false],
   ['a durable master whose replica lacks unconfirmed writes', 's0', true, replacedAt(499), true],
   ['a durable replica that was ahead', 's1', true, replacedAt(500), false],
@@ -42,7 +42,7 @@ it.each<[string, string, boolean, Term, boolean]>([
   ['a replica whose master has other data without an election', 's1', false, OLD.term, false],
 ])('labels the copy of %s', (_, me, isDurable, next, expected) => {
   const observed = { ...new Scene({ me, isDurable }).observed(), epochRecord: recordOf(4, 2) };
-  const end = { position: { epoch: 3, offset: 900, bytes: 99 }, markedWritesEnd: 500 };
+  const end = { position: { epoch: 3, offset: 900, bytes: 99 }, stampedWritesEnd: 500 };
   expect(isCovered(observed, next, SYNCED, OLD, end)).toBe(expected);
 });
 
@@ -52,18 +52,18 @@ it.each([
   ['3 s, which the new master has', 's0', 3, 999, true],
   ['13 s', 's0', 13, 9999, false],
   ['13 s on a replica', 's1', 13, 9999, false],
-])('labels a copy whose last mark is followed by writes for %s', (_, me, unmarkedSeconds, reached, expected) => {
+])('labels a copy whose last stamp is followed by writes for %s', (_, me, unstampedSeconds, reached, expected) => {
   const observed = { ...new Scene({ me, isDurable: false }).observed(), epochRecord: recordOf(4, 2) };
-  const end = { position: { epoch: 3, offset: 900, bytes: 99 }, markedWritesEnd: 500, unmarkedSeconds };
+  const end = { position: { epoch: 3, offset: 900, bytes: 99 }, stampedWritesEnd: 500, unstampedSeconds };
   expect(isCovered(observed, replacedAt(reached), SYNCED, OLD, end)).toBe(expected);
 });
 
 it.each([
-  ['has every write before the marks', true, 500, true],
-  ['lacks a write before the marks', true, 499, false],
-  ['lacks a write after the last mark', false, 998, false],
+  ['has every write before the stamps', true, 500, true],
+  ['lacks a write before the stamps', true, 499, false],
+  ['lacks a write after the last stamp', false, 998, false],
 ])('labels the copy of a replica that was ahead of a master which %s', (_, isIdle, reached, expected) => {
-  const end = { position: { epoch: 3, offset: 900, bytes: 99 }, markedWritesEnd: 500, isIdle };
+  const end = { position: { epoch: 3, offset: 900, bytes: 99 }, stampedWritesEnd: 500, isIdle };
   for (const isDurable of [false, true]) {
     const observed = { ...new Scene({ me: 's1', isDurable }).observed(), epochRecord: recordOf(4, 2) };
     expect(isCovered(observed, replacedAt(reached), SYNCED, OLD, end)).toBe(expected);
@@ -72,13 +72,13 @@ it.each([
 
 it.each<[string, number, boolean, Partial<Term>, boolean]>([
   ['no further than the new master', 5000, false, {}, true],
-  ['ahead of the new master, with writes after its last mark', 5001, false, {}, false],
+  ['ahead of the new master, with writes after its last stamp', 5001, false, {}, false],
   ['ahead of the new master, without such writes', 5001, true, {}, true],
   ['ahead of the new master after a switchover', 5001, false, { origin: '3/0' }, true],
 ])('labels a copy that lacks Pub/Sub messages, if its replica was seen %s', (_, offset, isIdle, term, expected) => {
   const observed = { ...new Scene({ me: 's1', isDurable: false }).observed(), epochRecord: recordOf(4, 2) };
   const note = { ...OLD, stream: { epoch: 3, id: 'old', offset } };
-  const end = { position: { epoch: 3, offset: 900, bytes: 99 }, markedWritesEnd: 500, isIdle };
+  const end = { position: { epoch: 3, offset: 900, bytes: 99 }, stampedWritesEnd: 500, isIdle };
   expect(isCovered(observed, { ...replacedAt(5000), ...term }, SYNCED, note, end)).toBe(expected);
 });
 

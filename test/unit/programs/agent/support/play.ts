@@ -129,7 +129,7 @@ export class Play<M> {
         scene.driver.peers.expireServer(plan.me);
         done(order.number);
         break;
-      case 'mark': {
+      case 'stamp': {
         const info = scene.infoOf(plan.me);
         if (!info) break;
         const offset = info.offset + 100;

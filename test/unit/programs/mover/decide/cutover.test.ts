@@ -13,7 +13,7 @@ const TABLE: readonly (readonly [CutoverStep, mover: Winner, source: Winner, tar
   ['drain', 'source', 'source', 'source'],
   ['fence', 'source', 'source', 'source'],
   ['confirm', 'source', 'source', 'source'],
-  ['mark', 'source', 'source'],
+  ['checkpoint', 'source', 'source'],
   ['commit', 'source', 'target'],
   ['open', 'target', 'target', 'target'],
 ];
@@ -127,10 +127,10 @@ describe.each(['from', 'to'] as const)('a migration %s an external Redis', (dire
     expect(finished?.failure).toBe('no reply');
   });
 
-  test('a forced cutover needs no source, and leaves no marker that would promise equal data', async () => {
+  test('a forced cutover needs no source, and leaves no checkpoint that would promise equal data', async () => {
     const world = new World(direction);
     const finished = await cutOver(world, (step) => Object.assign(world.source, { isUp: step !== 'confirm' }), true);
     expect(finished).toMatchObject({ outcome: 'moved', failure: 'down' });
-    expect(world.hasMarker).toBe(false);
+    expect(world.hasCheckpoint).toBe(false);
   });
 });

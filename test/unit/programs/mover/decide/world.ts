@@ -80,7 +80,7 @@ export class World {
   readonly store: WriterStore;
   readonly acknowledged: number[] = [];
   hadTwoWriters = false;
-  hasMarker = false;
+  hasCheckpoint = false;
   private ownership?: ResolvedOwnership;
 
   constructor(direction: Migration['direction']) {
@@ -124,7 +124,8 @@ export class World {
       drain: copy,
       fence: () => Object.assign(source.reached, { isFenced: true }),
       confirm: copy,
-      mark: () => Object.assign(source.reached, { isPaused: false }) && Object.assign(this, { hasMarker: true }),
+      checkpoint: () =>
+        Object.assign(source.reached, { isPaused: false }) && Object.assign(this, { hasCheckpoint: true }),
       commit: () => store.commit(ownership, 0),
       open: () => Object.assign(target.reached, { isFenced: false }),
       undo: async () => {

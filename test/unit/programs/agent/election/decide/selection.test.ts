@@ -305,7 +305,7 @@ describe.each([true, false])('with durable: %s, an election', (isDurable) => {
       'proves 1',
     ],
     ["prefers a running replica to the master's file", { promised: [MASTER_FILE, AHEAD, AHEAD] }, 'proves 1'],
-    ["prefers the master's file if it has a later mark", { promised: [MASTER_FILE, BEHIND, BEHIND] }, 'proves 0'],
+    ["prefers the master's file if it has a later stamp", { promised: [MASTER_FILE, BEHIND, BEHIND] }, 'proves 0'],
     [
       'never chooses a master that has restarted empty',
       { promised: [WIPED, BEHIND, BEHIND], preferred: 0 },
@@ -409,7 +409,7 @@ it.each<[string, Election, string]>([
     'Waiting for server 2',
   ],
   [
-    'does not take a file for the longest if a damaged part of the others may hide its last mark',
+    'does not take a file for the longest if a damaged part of the others may hide its last stamp',
     { promised: [GAP, GAP, LONG_FILE], ...LATE },
     'Data has been lost',
   ],
@@ -484,11 +484,11 @@ it('an empty server is not promoted by force while another has unreadable files'
 });
 
 describe('an election without synchronous fsync', () => {
-  it('waits if all files have lost their marks, and prefers an intact file to those', () => {
-    const unmarked = (estimate: number) => ({ epoch: 1, maxEpoch: 1, ...SHORTENED, estimate });
+  it('waits if all files have lost their stamps, and prefers an intact file to those', () => {
+    const unstamped = (estimate: number) => ({ epoch: 1, maxEpoch: 1, ...SHORTENED, estimate });
     const choose = (...promised: Position[]) => outcomeOf(false, { promised, plan: { syncsWrites: false }, ...LATE });
-    expect(choose(unmarked(20), unmarked(30), unmarked(10))).toContain('have lost their ends');
-    expect(choose(unmarked(20), unmarked(30), fileAt(1, 10))).toBe('guesses 2');
+    expect(choose(unstamped(20), unstamped(30), unstamped(10))).toContain('have lost their ends');
+    expect(choose(unstamped(20), unstamped(30), fileAt(1, 10))).toBe('guesses 2');
   });
 
   it('waits if a damaged snapshot is newer than every readable one', () => {

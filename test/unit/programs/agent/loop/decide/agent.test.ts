@@ -24,13 +24,13 @@ describe('an idle, healthy topology', () => {
     { me: 's1', isDurable: true, asked: { info: 60, view: 60, replicas: 0 } },
     { me: 's2', isDurable: false, asked: { info: 60, view: 60, replicas: 0 } },
   ])(
-    'needs few requests per minute, no commands except marks, and no log lines ($me, isDurable: $isDurable)',
+    'needs few requests per minute, no commands except stamps, and no log lines ($me, isDurable: $isDurable)',
     ({ me, isDurable, asked }) => {
       const { scene, play } = idle(me, { isDurable });
-      const marks = play.orders('mark');
-      expect(play.orders()).toEqual(marks);
-      // An idle master still writes marks, so that its file has a position even after an AOF rewrite.
-      expect(marks.length).toBeLessThanOrEqual(me === 's0' ? 6 : 0);
+      const stamps = play.orders('stamp');
+      expect(play.orders()).toEqual(stamps);
+      // An idle master still writes stamps, so that its file has a position even after an AOF rewrite.
+      expect(stamps.length).toBeLessThanOrEqual(me === 's0' ? 6 : 0);
       expect(play.logged).toEqual([]);
       for (const [kind, count] of Object.entries(asked)) {
         expect(scene.asked[kind] ?? 0, kind).toBeLessThanOrEqual(count + 2);

@@ -147,7 +147,7 @@ function describe(order: Order): string[] {
     case 'set-fact':
     case 'set-priority':
     case 'set-down-after':
-    case 'mark':
+    case 'stamp':
       return [];
     default:
       return [order.do];

@@ -182,7 +182,7 @@ describe('a master', () => {
   });
 });
 
-describe('the position mark', () => {
+describe('the position stamp', () => {
   const SLACK = 1;
 
   it('is written once a second while there are writes', () => {
@@ -192,10 +192,10 @@ describe('the position mark', () => {
       scene.says('s0', { changes: 1000 * second, offset: 5000 * (second + 1) });
       scenario.run(1000);
     }
-    const marks = scenario.orders('mark').length;
-    expect(marks).toBeGreaterThanOrEqual(20 - SLACK);
-    expect(marks).toBeLessThanOrEqual(20 + SLACK);
-    expect(scenario.orders('mark').at(-1)).toMatchObject({ epoch: 5, offset: 5000 * 20 });
+    const stamps = scenario.orders('stamp').length;
+    expect(stamps).toBeGreaterThanOrEqual(20 - SLACK);
+    expect(stamps).toBeLessThanOrEqual(20 + SLACK);
+    expect(scenario.orders('stamp').at(-1)).toMatchObject({ epoch: 5, offset: 5000 * 20 });
   });
 
   // The driver polls up to 0.25 s early, to batch its requests.
@@ -206,18 +206,18 @@ describe('the position mark', () => {
       scene.says('s0', { changes: 1000 * look, offset: 5000 * (look + 1) }).ask('info', 's0');
       scenario.run(750);
     }
-    expect(scenario.orders('mark').length).toBeGreaterThanOrEqual(20 - SLACK);
+    expect(scenario.orders('stamp').length).toBeGreaterThanOrEqual(20 - SLACK);
   });
 
   // New writes do not trigger a decision, so a reply is evaluated only at the next poll. By then, the reply that was
-  // requested together with a mark is too old.
+  // requested together with a stamp is too old.
   it('is written on every second poll if nothing else triggers a decision', () => {
     const scene = new Scene();
     scene.goesOn = () => scene.says('s0', { changes: scene.now });
-    const marks = play(scene)
+    const stamps = play(scene)
       .run(7000)
-      .given.filter(({ order }) => order.do === 'mark');
-    expect(marks.map(({ at }) => Math.round(at / 1000))).toEqual([0, 2, 4, 6]);
+      .given.filter(({ order }) => order.do === 'stamp');
+    expect(stamps.map(({ at }) => Math.round(at / 1000))).toEqual([0, 2, 4, 6]);
   });
 
   it('does not count as a write itself, however often the agent decides', () => {
@@ -227,14 +227,14 @@ describe('the position mark', () => {
       scene.driver.changed();
       scenario.run(100);
     }
-    expect(scenario.orders('mark')).toHaveLength(1);
+    expect(scenario.orders('stamp')).toHaveLength(1);
   });
 
   it('is written again after a failed attempt, but never twice at one offset', () => {
     const scenario = play(withNews(new Scene()));
-    scenario.onOrder = (order) => order.do === 'mark';
+    scenario.onOrder = (order) => order.do === 'stamp';
     scenario.run(5500).scene.says('s0', { offset: 1014 });
-    expect(scenario.run(1500).orders('mark')).toMatchObject([{ offset: 1000 }, { offset: 1014 }]);
+    expect(scenario.run(1500).orders('stamp')).toMatchObject([{ offset: 1000 }, { offset: 1014 }]);
   });
 
   it('is written immediately in a new epoch', () => {
@@ -242,7 +242,7 @@ describe('the position mark', () => {
     const scenario = play(scene).run(1500);
     scene.epochRecord = recordOf(6, 0);
     scenario.run(1200);
-    expect(scenario.orders('mark')).toMatchObject([{ epoch: 5 }, { epoch: 6 }]);
+    expect(scenario.orders('stamp')).toMatchObject([{ epoch: 5 }, { epoch: 6 }]);
   });
 
   it('is written at once if a replica reports a new AOF', () => {
@@ -250,19 +250,19 @@ describe('the position mark', () => {
     const scenario = play(scene).run(3000);
     scene.says('s0', { offset: 5000 });
     scene.reports.set(1, reportOf(1, recordOf(5, 0), { aofId: 'rewritten' }));
-    expect(scenario.run(200).orders('mark')).toHaveLength(2);
+    expect(scenario.run(200).orders('stamp')).toHaveLength(2);
   });
 
-  it('is written soon after the full sync of a replica, whose new file contains no mark', () => {
+  it('is written soon after the full sync of a replica, whose new file contains no stamp', () => {
     const scene = new Scene({ minReplicas: 0 }).says('s0', { replicas: [] }).askAll();
     const scenario = play(scene).run(3000);
-    expect(scenario.orders('mark')).toHaveLength(1);
+    expect(scenario.orders('stamp')).toHaveLength(1);
     scene.says('s0', { replicas: [{ address: 's1', offset: 0, lagMs: 0, online: false }] });
     scenario.run(3000);
-    expect(scenario.orders('mark')).toHaveLength(1);
+    expect(scenario.orders('stamp')).toHaveLength(1);
     scene.says('s0', { replicas: [{ address: 's1', offset: 0, lagMs: 0, online: true }] });
     scenario.run(1500);
-    expect(scenario.orders('mark')).toHaveLength(2);
+    expect(scenario.orders('stamp')).toHaveLength(2);
   });
 
   it.each<[string, (scene: Scene) => void, SceneProps?, boolean?]>([
@@ -273,7 +273,7 @@ describe('the position mark', () => {
     const scene = new Scene(props);
     change(scene);
     scene.forget();
-    expect(play(scene, {}, undisturbed).run(5000).orders('mark')).toEqual([]);
+    expect(play(scene, {}, undisturbed).run(5000).orders('stamp')).toEqual([]);
   });
 });
 

@@ -8,26 +8,26 @@ import type { Checkpoint } from './decide/sync-plan.js';
  * external master, and is written in the same transaction as the data. If a failover or restart loses data,
  * the checkpoint is therefore rolled back with it.
  */
-export const MARKER_KEY = `${RESERVED_PREFIX}mover:checkpoint`;
+export const CHECKPOINT_KEY = `${RESERVED_PREFIX}mover:checkpoint`;
 
 /** The values that are signed together with a checkpoint, so that it is valid for only one migration and writer term. */
-export interface MarkerScope extends RecordedMigration {
+export interface CheckpointScope extends RecordedMigration {
   readonly term: number;
 }
 
 /**
- * Signs and verifies the checkpoint (the position from which copying resumes) in the Redis key `MARKER_KEY`.
+ * Signs and verifies the checkpoint (the position from which copying resumes) in the Redis key `CHECKPOINT_KEY`.
  *
  * The checkpoint does not determine which side is copied to which. Only the agents store that.
  */
-export class Marker {
+export class CheckpointSigner {
   /** @param secret returns the signing key, which changes with the topology's password */
   constructor(
-    private readonly scope: MarkerScope,
+    private readonly scope: CheckpointScope,
     private readonly secret: () => string,
   ) {}
 
-  /** The value of `MARKER_KEY` while the initial copy is running. */
+  /** The value of `CHECKPOINT_KEY` while the initial copy is running. */
   get incomplete(): string {
     return `copying ${this.scope.id}`;
   }
@@ -44,7 +44,7 @@ export class Marker {
   }
 
   /**
-   * Returns the checkpoint in a value of `MARKER_KEY`, or undefined if the value was not signed for this migration and
+   * Returns the checkpoint in a value of `CHECKPOINT_KEY`, or undefined if the value was not signed for this migration and
    * writer term.
    */
   decode(value: unknown): Checkpoint | undefined {

@@ -1,27 +1,27 @@
-import { MARK_KEY } from '../../../contract/agent-keys.js';
+import { STAMP_KEY } from '../../../contract/agent-keys.js';
 import type { FilePosition } from '../protocol/position.js';
 import { type ByteRange, readAt, readChunks } from './append-only.js';
 import { disk } from './file-system.js';
 
 /**
  * A record of the master's epoch and replication offset, which the agent writes into the AOF. After a full outage, the
- * last mark in each server's file shows which server is the most up to date.
+ * last stamp in each server's file shows which server is the most up to date.
  */
-export interface Mark {
+export interface Stamp {
   readonly epoch: number;
   readonly offset: number;
-  /** The ID of the data set. Undefined if the master had no ID yet when the mark was written. */
+  /** The ID of the data set. Undefined if the master had no ID yet when the stamp was written. */
   readonly id?: string;
 }
 
-const MARK_START = Buffer.from(`*3\r\n$3\r\nSET\r\n$${MARK_KEY.length}\r\n${MARK_KEY}\r\n`);
-const MARK_VALUE = /^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/;
+const STAMP_START = Buffer.from(`*3\r\n$3\r\nSET\r\n$${STAMP_KEY.length}\r\n${STAMP_KEY}\r\n`);
+const STAMP_VALUE = /^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/;
 const SELECT_START = Buffer.from('*2\r\n$6\r\nSELECT\r\n');
 export const MULTI = Buffer.from('*1\r\n$5\r\nMULTI\r\n');
 const EXEC = Buffer.from('*1\r\n$4\r\nEXEC\r\n');
 const PFCOUNT_START = Buffer.from('*2\r\n$7\r\nPFCOUNT\r\n');
-/** The bytes that follow the `SET` of every mark, and count as a write. */
-export const MARK_END_BYTES = `*2\r\n$3\r\nDEL\r\n$${MARK_KEY.length}\r\n${MARK_KEY}\r\n`.length;
+/** The bytes that follow the `SET` of every stamp, and count as a write. */
+export const STAMP_END_BYTES = `*2\r\n$3\r\nDEL\r\n$${STAMP_KEY.length}\r\n${STAMP_KEY}\r\n`.length;
 const TIMESTAMP_START = Buffer.from('#TS:');
 const CRLF = Buffer.from('\r\n');
 const [ARRAY, BULK, ZERO, NINE] = [0x2a, 0x24, 0x30, 0x39];
@@ -30,31 +30,31 @@ const MAX_DIGITS = 15;
 const CHUNK_BYTES = 2 ** 20;
 /**
  * The AOF is scanned in chunks that overlap by this many bytes. The overlap ensures that every RESP header line, and
- * every `SET` command that stores a `Mark`, appears whole in one chunk.
+ * every `SET` command that stores a `Stamp`, appears whole in one chunk.
  */
 const LOOKAHEAD_BYTES = 256;
 
-/** The commands that precede the `SET` of every mark. With them, a server can replay an AOF from any mark. */
-export const BEFORE_MARK = Buffer.concat([SELECT_START, Buffer.from('$1\r\n0\r\n'), MULTI]);
+/** The commands that precede the `SET` of every stamp. With them, a server can replay an AOF from any stamp. */
+export const BEFORE_STAMP = Buffer.concat([SELECT_START, Buffer.from('$1\r\n0\r\n'), MULTI]);
 
 /**
  * Returns the transaction that writes the master's epoch and offset into the AOFs. The transaction sets a key and
  * deletes it again, so the values are in the files but never in the data set.
  */
-export function markCommands(mark: Mark): readonly (readonly string[])[] {
-  return [['MULTI'], ['SET', MARK_KEY, textOf(mark)], ['DEL', MARK_KEY], ['EXEC']];
+export function stampCommands(stamp: Stamp): readonly (readonly string[])[] {
+  return [['MULTI'], ['SET', STAMP_KEY, textOf(stamp)], ['DEL', STAMP_KEY], ['EXEC']];
 }
 
 /**
- * Returns a command that a server logs exactly like `markCommands`, and also accepts at `maxmemory`. It is only a fallback,
+ * Returns a command that a server logs exactly like `stampCommands`, and also accepts at `maxmemory`. It is only a fallback,
  * because a topology may have disabled scripts.
  */
-export function markScript(mark: Mark): readonly string[] {
+export function stampScript(stamp: Stamp): readonly string[] {
   const script = "#!lua flags=allow-oom\nredis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])";
-  return ['EVAL', script, '1', MARK_KEY, textOf(mark)];
+  return ['EVAL', script, '1', STAMP_KEY, textOf(stamp)];
 }
 
-function textOf({ epoch, offset, id }: Mark): string {
+function textOf({ epoch, offset, id }: Stamp): string {
   return id === undefined ? `${epoch}/${offset}` : `${epoch}/${offset}/${id}`;
 }
 
@@ -83,13 +83,13 @@ export interface ScanResult {
 }
 
 /**
- * Checks the syntax of an AOF, and finds its last `Mark`. The scan must be fast, because it delays the server's start. It
+ * Checks the syntax of an AOF, and finds its last `Stamp`. The scan must be fast, because it delays the server's start. It
  * therefore skips values and allocates nothing per command.
  *
- * Files are parsed from their start, because a search from the end could not tell a mark from the same bytes inside a
- * value. Marks with other IDs arrive with migrated or restored data, and count as ordinary writes.
+ * Files are parsed from their start, because a search from the end could not tell a stamp from the same bytes inside a
+ * value. Stamps with other IDs arrive with migrated or restored data, and count as ordinary writes.
  *
- * **Invariant: the bytes after a mark count only the master's writes, which every replica logs identically.** Anything else
+ * **Invariant: the bytes after a stamp count only the master's writes, which every replica logs identically.** Anything else
  * would let a replica that lacks a write appear to have it. These entries depend on the server, so they are not counted:
  *
  * - SELECT and timestamps.
@@ -97,24 +97,24 @@ export interface ScanResult {
  *   other command that a read-only replica accepts and logs.
  * - MULTI and EXEC, which a server logs only around two or more logged commands.
  */
-export class MarkScanner {
+export class StampScanner {
   /**
-   * A lower bound on the offset at which the clients' writes before the last mark end, or 0 if its epoch has none.
-   * An idle master's offset keeps growing, so the last mark itself does not show that.
+   * A lower bound on the offset at which the clients' writes before the last stamp end, or 0 if its epoch has none.
+   * An idle master's offset keeps growing, so the last stamp itself does not show that.
    */
-  markedWritesEnd?: number;
-  /** The last timestamp so far, and the one that preceded the last mark, in Unix seconds. */
+  stampedWritesEnd?: number;
+  /** The last timestamp so far, and the one that preceded the last stamp, in Unix seconds. */
   private writtenAt = 0;
-  private markedAt = 0;
-  private mark?: Omit<FilePosition, 'bytes'>;
-  /** The total size of the complete writes that follow `mark`. */
+  private stampedAt = 0;
+  private stamp?: Omit<FilePosition, 'bytes'>;
+  /** The total size of the complete writes that follow `stamp`. */
   private bytes = 0;
-  /** The values that `mark` and `bytes` get once the current command or transaction is complete. */
-  private nextMark?: Omit<FilePosition, 'bytes'>;
+  /** The values that `stamp` and `bytes` get once the current command or transaction is complete. */
+  private nextStamp?: Omit<FilePosition, 'bytes'>;
   private nextBytes = 0;
   private end = 0;
   private commandStart = 0;
-  private command: 'local' | 'mark' | 'multi' | 'exec' | 'write' = 'write';
+  private command: 'local' | 'stamp' | 'multi' | 'exec' | 'write' = 'write';
   private argumentsLeft = 0;
   private isAfterValue = false;
   private isInTransaction = false;
@@ -122,45 +122,45 @@ export class MarkScanner {
 
   /**
    * @param id the ID of the data set
-   * @param beforeMark a function that gets the `position` just before each mark
+   * @param beforeMark a function that gets the `position` just before each stamp
    */
   constructor(
     private readonly id: string | undefined,
     private readonly beforeMark?: (position: FilePosition) => void,
   ) {}
 
-  /** The last mark so far, and the number of bytes after it. Without a mark, the epoch is 0, and all bytes count. */
+  /** The last stamp so far, and the number of bytes after it. Without a stamp, the epoch is 0, and all bytes count. */
   get position(): FilePosition {
-    return { epoch: 0, offset: 0, ...this.mark, bytes: this.bytes };
+    return { epoch: 0, offset: 0, ...this.stamp, bytes: this.bytes };
   }
 
-  /** Whether no write of a client follows the last mark. */
+  /** Whether no write of a client follows the last stamp. */
   get isIdle(): boolean {
-    return this.mark !== undefined && this.bytes <= MARK_END_BYTES;
+    return this.stamp !== undefined && this.bytes <= STAMP_END_BYTES;
   }
 
-  /** The seconds from the last mark to the last write. It is 0 for a file without timestamps. */
-  get unmarkedSeconds(): number {
-    return this.mark && this.markedAt > 0 ? this.writtenAt - this.markedAt : 0;
+  /** The seconds from the last stamp to the last write. It is 0 for a file without timestamps. */
+  get unstampedSeconds(): number {
+    return this.stamp && this.stampedAt > 0 ? this.writtenAt - this.stampedAt : 0;
   }
 
-  /** Counts bytes that cannot be parsed. The position is then only an estimate until the next mark. */
+  /** Counts bytes that cannot be parsed. The position is then only an estimate until the next stamp. */
   skip(bytes: number): void {
     this.bytes += bytes;
-    this.mark &&= { ...this.mark, hasGap: true };
+    this.stamp &&= { ...this.stamp, hasGap: true };
   }
 
-  /** Returns the offset of the first mark in a range of a file, without parsing the bytes before that mark. */
-  async findMark(path: string, { start, end }: ByteRange): Promise<number | undefined> {
-    let at = await findBytes(path, { start, end }, MARK_START);
-    while (at !== undefined && !this.markAt(await readAt(path, at, LOOKAHEAD_BYTES), 0))
-      at = await findBytes(path, { start: at + 1, end }, MARK_START);
+  /** Returns the offset of the first stamp in a range of a file, without parsing the bytes before that stamp. */
+  async findStamp(path: string, { start, end }: ByteRange): Promise<number | undefined> {
+    let at = await findBytes(path, { start, end }, STAMP_START);
+    while (at !== undefined && !this.stampAt(await readAt(path, at, LOOKAHEAD_BYTES), 0))
+      at = await findBytes(path, { start: at + 1, end }, STAMP_START);
     return at;
   }
 
-  /** Scans a range that begins at the start of a file, or at the `SET` of a mark, which is inside a transaction. */
+  /** Scans a range that begins at the start of a file, or at the `SET` of a stamp, which is inside a transaction. */
   async scan(path: string, { start, end }: ByteRange): Promise<ScanResult> {
-    this.nextMark = this.mark;
+    this.nextStamp = this.stamp;
     this.nextBytes = this.bytes;
     this.end = start;
     this.commandStart = start;
@@ -233,45 +233,45 @@ export class MarkScanner {
 
   private startCommand(chunk: Buffer, at: number, position: number): void {
     this.commandStart = position + at;
-    const mark = this.markAt(chunk, at);
-    if (mark) {
-      this.nextMark = mark;
-      this.command = 'mark';
+    const stamp = this.stampAt(chunk, at);
+    if (stamp) {
+      this.nextStamp = stamp;
+      this.command = 'stamp';
     } else if (startsWith(chunk, at, SELECT_START) || startsWithAnyCase(chunk, at, PFCOUNT_START))
       this.command = 'local';
     else if (startsWith(chunk, at, MULTI)) this.command = 'multi';
     else this.command = startsWith(chunk, at, EXEC) ? 'exec' : 'write';
   }
 
-  private markAt(chunk: Buffer, at: number): Mark | undefined {
-    if (!startsWith(chunk, at, MARK_START)) return undefined;
-    const match = MARK_VALUE.exec(chunk.toString('latin1', at + MARK_START.length, at + LOOKAHEAD_BYTES));
+  private stampAt(chunk: Buffer, at: number): Stamp | undefined {
+    if (!startsWith(chunk, at, STAMP_START)) return undefined;
+    const match = STAMP_VALUE.exec(chunk.toString('latin1', at + STAMP_START.length, at + LOOKAHEAD_BYTES));
     return match && match[3] === this.id ? { epoch: Number(match[1]), offset: Number(match[2]) } : undefined;
   }
 
   private endCommand(end: number): void {
     const { command } = this;
-    if (command === 'mark') this.nextBytes = 0;
+    if (command === 'stamp') this.nextBytes = 0;
     else if (command === 'write') this.nextBytes += end - this.commandStart;
     if (command === 'multi' || command === 'exec') this.isInTransaction = command === 'multi';
     this.commit(end);
   }
 
-  private endOfWritesBefore({ epoch, offset }: Mark): number {
-    const { mark, markedWritesEnd = 0 } = this;
-    if (mark?.epoch !== epoch) return this.isIdle ? 0 : offset;
-    // A mark has the offset of the agent's last poll, which can precede the writes just before that mark.
-    return this.isIdle ? markedWritesEnd : Math.max(offset, Math.max(markedWritesEnd, mark.offset) + this.bytes);
+  private endOfWritesBefore({ epoch, offset }: Stamp): number {
+    const { stamp, stampedWritesEnd = 0 } = this;
+    if (stamp?.epoch !== epoch) return this.isIdle ? 0 : offset;
+    // A stamp has the offset of the agent's last poll, which can precede the writes just before that stamp.
+    return this.isIdle ? stampedWritesEnd : Math.max(offset, Math.max(stampedWritesEnd, stamp.offset) + this.bytes);
   }
 
   private commit(end: number): void {
     if (this.isInTransaction) return;
-    if (this.nextMark && this.nextMark !== this.mark) {
+    if (this.nextStamp && this.nextStamp !== this.stamp) {
       this.beforeMark?.(this.position);
-      this.markedWritesEnd = this.endOfWritesBefore(this.nextMark);
-      this.markedAt = this.writtenAt;
+      this.stampedWritesEnd = this.endOfWritesBefore(this.nextStamp);
+      this.stampedAt = this.writtenAt;
     }
-    this.mark = this.nextMark;
+    this.stamp = this.nextStamp;
     this.bytes = this.nextBytes;
     this.end = end;
   }
