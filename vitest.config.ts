@@ -1,4 +1,4 @@
-// `npm run check` runs these suites; see tools/checks/parts.mjs.
+// `npm run check` runs these suites; see tools/checks/parts.ts.
 // The mode selects the suite. Without one, Vitest runs the quick tier; see test/support/tiers.ts.
 // If paths are given, it also runs their slow tests.
 //   --mode quick     only the quick tier, even if paths are given
@@ -25,7 +25,7 @@ import { defineConfig, type TestProjectInlineConfiguration, type TestUserConfig 
 import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 import { isLong } from './test/support/long.js';
 import { TIERS, type Tier, tiersIn } from './test/support/tiers.js';
-import { viteAssets } from './tools/build/asset-plugins.mjs';
+import { viteAssets } from './tools/build/asset-plugins.ts';
 
 type ProjectOptions = NonNullable<TestProjectInlineConfiguration['test']>;
 

@@ -4,7 +4,7 @@ declare module 'package:version' {
   export default version;
 }
 
-/** A shell script, imported as text. It is embedded at build or test time (see asset-plugins.mjs). */
+/** A shell script, imported as text. It is embedded at build or test time (see asset-plugins.ts). */
 declare module '*.sh' {
   const text: string;
   export default text;
@@ -31,7 +31,7 @@ declare module 'program:*' {
   export default text;
 }
 
-/** The docstrings of all props, by the dotted path of their key in a topology file (see tools/build/prop-docs.mjs). */
+/** The docstrings of all props, by the dotted path of their key in a topology file (see tools/build/prop-docs.ts). */
 declare module 'docstrings:props' {
   const docstrings: Readonly<Record<string, { readonly description: string; readonly defaultTag?: string }>>;
   export default docstrings;

@@ -1,4 +1,4 @@
-# Runs each part of `npm run check` as its own job. tools/checks/parts.mjs defines the parts.
+# Runs each part of `npm run check` as its own job. tools/checks/parts.ts defines the parts.
 # Pushes, pull requests and version tags run the group pull-request. The group release runs weekly, and by hand before a tag.
 name: Checks
 

@@ -47,7 +47,7 @@ jobs:
         with:
           node-version-file: .node-version
       - run: mkdir release
-      - run: node tools/build/release-notes.mjs "$GITHUB_REF_NAME" "$REPOSITORY" > release/notes.md
+      - run: node tools/build/release-notes.ts "$GITHUB_REF_NAME" "$REPOSITORY" > release/notes.md
       - run: npm ci
       # npm rejects the package unless this URL matches the repository in the provenance statement.
       - run: npm pkg set repository.type=git "repository.url=git+$REPOSITORY.git"
@@ -55,7 +55,7 @@ jobs:
       - run: node build/main.js export-programs -o programs-image
       - run: tar -czf "release/programs-image-$GITHUB_REF_NAME.tar.gz" programs-image
       - run: tar -czf "release/manifests-$GITHUB_REF_NAME.tar.gz" dist
-      - run: node tools/build/sbom.mjs > "release/sbom-$GITHUB_REF_NAME.cdx.json"
+      - run: node tools/build/sbom.ts > "release/sbom-$GITHUB_REF_NAME.cdx.json"
       - id: upload
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:

@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/backup [--gigabytes 4] [--bytes 1000] [--rate 2000] [--seconds 20] [--s3] [--apart]
+// node bench/run.ts bench/backup [--gigabytes 4] [--bytes 1000] [--rate 2000] [--seconds 20] [--s3] [--apart]
 //   Measures an application's latency during a backup, and compares the backup's duration with `redis-cli --rdb`. Then it
 //   compares a restore into a topology with the same engine loading the file and syncing two replicas.
 //   Both sides have the same persistence.
@@ -8,7 +8,7 @@
 //   --restore-only            Skips the latency and the comparison with `redis-cli --rdb`.
 //   --persistence aof|none    Compares restores only with append-only files, or only without. The default is both.
 //   --logs                    Prints the servers' logs, which show the duration of each step of a restore.
-// node bench/run.mjs bench/backup --large-values [--gigabytes 1] [--fields 10000000]
+// node bench/run.ts bench/backup --large-values [--gigabytes 1] [--fields 10000000]
 //   Measures the peak memory of the backup program and the mover with one large stream and one large hash. See large-values.ts.
 import { execFile, execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';

@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/blocking
+// node bench/run.ts bench/blocking
 //   Measures how long slow commands block each engine on the PATH, per million elements, and prints the size at which a
 //   command blocks for longer than the default `downAfter`. It needs 3 GiB of memory and no cluster.
 import { createConnection } from 'node:net';

@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/compare [PART...] [--profiles async,durable,cache] [--trials 5] [--keep]
+// node bench/run.ts bench/compare [PART...] [--profiles async,durable,cache] [--trials 5] [--keep]
 //                                  [--baseline FOLDER] [--memory 1Gi] [--clients 50] [--bytes 100] [--requests 20000]
 //                                  [--workloads burst,bgsave]
 //   Compares each profile with plain Sentinel, as docs/comparison.md describes. It needs a build, and no cluster.

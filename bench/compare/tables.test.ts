@@ -8,7 +8,7 @@ function trial(changes: Partial<ComparisonTrial> = {}): ComparisonTrial {
   return { part: 'crash', system: 'async', outageMs: 200, acknowledged: 1000, lost: 0, ...conditions, ...changes };
 }
 
-it('the pages show the record (`node bench/run.mjs bench/compare --keep --trials 0` updates them)', () => {
+it('the pages show the record (`node bench/run.ts bench/compare --keep --trials 0` updates them)', () => {
   for (const [page, text] of comparisonPages(readRecord('comparison'), read)) expect(read(page)).toBe(text);
 });
 

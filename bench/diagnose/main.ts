@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/diagnose [KEYS [ROUNDS]]
+// node bench/run.ts bench/diagnose [KEYS [ROUNDS]]
 //   Rehearses a topology with 5 million keys, and measures the master's latency with and without the measurements and
 //   the scan of `diagnose`. Exits with 1 if the p99 rises by more than 1 ms. It needs 2 GiB of memory and no cluster.
 import { setTimeout as sleep } from 'node:timers/promises';

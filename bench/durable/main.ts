@@ -1,4 +1,4 @@
-// TMPDIR=/dev/shm node bench/run.mjs bench/durable [PART...] [--baseline FOLDER] [--targets plain,durable] [--engine redis]
+// TMPDIR=/dev/shm node bench/run.ts bench/durable [PART...] [--baseline FOLDER] [--targets plain,durable] [--engine redis]
 //                                                  [--rounds 3] [--seconds 2]
 //   Measures the targets in turns, and prints the medians of the rounds. Each round's figures go to stderr.
 //   PART        `fsyncs` or `round-trips` counts the steps that a command waits for. `5/1` measures latency and throughput

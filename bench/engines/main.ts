@@ -1,4 +1,4 @@
-// ENGINES=/path/to/redis-server:/path/to/valkey-server node bench/run.mjs bench/engines
+// ENGINES=/path/to/redis-server:/path/to/valkey-server node bench/run.ts bench/engines
 // Runs the engine contract, every write command, and a failover and a full sync for each profile, on each server in ENGINES.
 // Updates the record and the tables in docs/redis-or-valkey.md and docs/guarantees.md, also after a failure. A result replaces
 // that of the same release line, and the others are kept.

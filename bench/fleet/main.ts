@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/fleet
+// node bench/run.ts bench/fleet
 //   Measures `synth` for the fleet of docs/fleets.md, 30 teams in 3 environments, and `diff` for a version bump. It needs a build.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/fragmentation [peaks] [cost] [--engine redis] [--checkout .]
+// node bench/run.ts bench/fragmentation [peaks] [cost] [--engine redis] [--checkout .]
 //   Measures a cache with the server on the PATH. It needs a build, root and cgroups, and no cluster.
 //   peaks       The peak memory of three servers of 256Mi whose values grow.
 //   cost        The throughput and latency of GET, with and without a running defragmentation.

@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/idle [--topology production] [--namespace NAME] [--settle 120] [--seconds 60] [--soak MINUTES]
+// node bench/run.ts bench/idle [--topology production] [--namespace NAME] [--settle 120] [--seconds 60] [--soak MINUTES]
 //   Deploys a topology from dist/ and measures the CPU and memory usage of its idle containers. Exits with 1 if a limit
 //   in verdict.ts is exceeded, and with 2 if the measurement failed.
 //   --namespace   Measures a running topology instead of deploying one.

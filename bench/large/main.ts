@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/large [--sizes 1,2] [--profiles durable,async] [--servers 3] [--faults 'master killed,...']
+// node bench/run.ts bench/large [--sizes 1,2] [--profiles durable,async] [--servers 3] [--faults 'master killed,...']
 //   Fills a topology with the given gigabytes of data, injects faults, and prints the write outage, recovery time, data
 //   loss, syncs, load times and memory usage. It needs a disposable cluster and the environment of test:faults.
 //   The nodes need three times the memory of a server (twice with two servers, which `durable` does not allow), and the

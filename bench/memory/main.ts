@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/memory [--memory 256Mi] [--engine redis] [--fill data,maxmemory] [--rate 2000] [--clients 1500] [--bytes 1000]
+// node bench/run.ts bench/memory [--memory 256Mi] [--engine redis] [--fill data,maxmemory] [--rate 2000] [--clients 1500] [--bytes 1000]
 //   Fills a topology on a cluster, and overwrites random keys during an AOF rewrite, a full sync, a backup and a failover.
 //   Prints the peak memory of the containers in each step, and exits with 1 after an OOM kill. Run `npm run build` first.
 //   --fill   `data` fills the servers with the amount that the budget guarantees. `maxmemory` fills them until just below

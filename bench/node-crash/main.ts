@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/node-crash [--crashes 30] [--keep]
+// node bench/run.ts bench/node-crash [--crashes 30] [--keep]
 //   Deploys dist/production, and crashes the master's node again and again while clients write. After each crash, it
 //   saves the history and all logs in the results folder, so that a rare long outage can be explained afterwards.
 //   Needs FAULTS. Exits with 1 if an acknowledged write was lost.

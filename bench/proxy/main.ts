@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/proxy [--connections 50] [--seconds 5] [--rounds 5] [--rate 2000]
+// node bench/run.ts bench/proxy [--connections 50] [--seconds 5] [--rounds 5] [--rate 2000]
 //   Deploys dist/observed, and compares throughput, latency and CPU time for three routes to the master: direct, through
 //   the proxies, and through a sidecar proxy. Each route is measured at full speed and at a low fixed rate.
 //   Exits with 1 if a limit below is missed.

@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/restart CHECKOUT... [--mebibytes 1024] [--profile durable] [--updates 1] [--crashes 1]
+// node bench/run.ts bench/restart CHECKOUT... [--mebibytes 1024] [--profile durable] [--updates 1] [--crashes 1]
 //   Rehearses a rolling update and crashes of the master, with 2,000 writes a second. The built checkouts take turns, and
 //   only one topology runs at a time. It needs four times the data's size in memory, and as much on disk.
 //   Exits with 1 if a write is lost.

@@ -3,12 +3,12 @@ import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
-import { judge, statusOf, type TestResult, testsIn } from '../../tools/checks/results.mjs';
+import { judge, statusOf, type TestResult, testsIn } from '../../tools/checks/results.ts';
 import { temporary } from '../support/agent/engine.js';
 import { read, root } from './docs/support/pages.js';
 
 function check(cwd: string, ...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['tools/checks/main.mjs', ...args], {
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['tools/checks/main.ts', ...args], {
     cwd,
     encoding: 'utf8',
     env: { ...process.env, TMPDIR: temporary() },
@@ -63,7 +63,7 @@ it.each([
   [[1, 0].map((failed) => ({ src: 'new', failed })), 'passed at abc, earlier failed runs: 1'],
   [[0, 1].map((failed) => ({ src: 'new', failed })), 'FAILED at abc'],
 ])('the records %j are summarized as: %s', (runs, status) => {
-  const records = runs.map((run) => ({ part: 'unit', commit: 'abc', ...run }));
+  const records = runs.map((run) => ({ part: 'unit', commit: 'abc', skipped: 0, ...run }));
   expect(statusOf('unit', records, 'new')).toBe(status);
 });
 
@@ -74,7 +74,10 @@ describe('npm run check', () => {
     cpSync(join(root, 'tools/checks'), join(folder, 'tools/checks'), { recursive: true });
     for (const path of ['src', 'node_modules', 'bench/records']) mkdirSync(join(folder, path), { recursive: true });
     writeFileSync(join(folder, 'src/index.ts'), '');
-    writeFileSync(join(folder, 'package.json'), JSON.stringify({ scripts: { lint, typecheck: 'true' } }));
+    writeFileSync(
+      join(folder, 'package.json'),
+      JSON.stringify({ type: 'module', scripts: { lint, typecheck: 'true' } }),
+    );
     const commit = 'git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit -qm test';
     execFileSync('sh', ['-c', `git init -q && git add . && ${commit}`], { cwd: folder });
     return folder;
@@ -124,7 +127,7 @@ describe('npm run check', () => {
     const [folder, bin] = [repositoryWith('true'), temporary()];
     symlinkSync('/bin/sh', join(bin, 'sh'));
     writeFileSync(join(bin, 'npm'), '#!/bin/sh\n', { mode: 0o755 });
-    const args = ['tools/checks/main.mjs', '--install', '--cluster', 'kind', 'smoke'];
+    const args = ['tools/checks/main.ts', '--install', '--cluster', 'kind', 'smoke'];
     const env = { PATH: bin, XDG_CACHE_HOME: temporary(), TMPDIR: temporary() };
     const result = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8', env });
     expect(result).toMatchObject({ status: 0, stderr: '' });

@@ -5,7 +5,7 @@ import type { EngineKind } from '../../src/contract/engine/engine.js';
 import { isAtLeast } from '../../src/contract/versions/version.js';
 import { read } from './docs/support/pages.js';
 
-const PINNED = [...read('tools/checks/programs.mjs').matchAll(/'(redis|valkey)-server=([\d.]+)'/g)].map(
+const PINNED = [...read('tools/checks/programs.ts').matchAll(/'(redis|valkey)-server=([\d.]+)'/g)].map(
   ([, kind, version]) => ({ kind: kind as EngineKind, version: version as string }),
 );
 const KINDS = ['redis', 'valkey'] as const;

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { PROMISES } from '../../tools/checks/promises.mjs';
+import { PROMISES } from '../../tools/checks/promises.ts';
 import { read, root } from '../repository/docs/support/pages.js';
 import { tiersIn } from './tiers.js';
 

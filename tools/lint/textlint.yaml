@@ -1,4 +1,4 @@
-# Wording to avoid in pages, comments and messages. tools/lint/prose.mjs fails on any match.
+# Wording to avoid in pages, comments and messages. tools/lint/prose.ts fails on any match.
 plugins:
   '@textlint/markdown': true
   # Sources are read as plain text. The patterns are English phrases, so they match comments and strings.

@@ -9,7 +9,7 @@ function trial(system: string, changes: Partial<WorkloadTrial> = {}): WorkloadTr
   return { part: 'burst', system, ...conditions, ...figures, ...changes };
 }
 
-it('the pages show the record (`node bench/run.mjs bench/compare --keep --trials 0` updates them)', () => {
+it('the pages show the record (`node bench/run.ts bench/compare --keep --trials 0` updates them)', () => {
   for (const [page, text] of workloadPages(readRecord('ordinary-days'), read)) expect(read(page)).toBe(text);
 });
 

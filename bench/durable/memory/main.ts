@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/durable/memory [--connections 25000] [--clients 5000] [--failovers 200] [--checkout .]
+// node bench/run.ts bench/durable/memory [--connections 25000] [--clients 5000] [--failovers 200] [--checkout .]
 //   Looks for leaks in the gateways and agents of a durable topology. For each pod, it prints the resident memory, and the
 //   live heap and buffers after a forced garbage collection, in MiB. Every fifth failover is a crash of the server.
 //   `--clients` arrive one by one, send two GETs and stay idle. Between two arrivals, another client reads 64 kB.

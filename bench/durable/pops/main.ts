@@ -1,4 +1,4 @@
-// node bench/run.mjs bench/durable/pops [--crashes 15] [--pause 5] [--fsync 2]
+// node bench/run.ts bench/durable/pops [--crashes 15] [--pause 5] [--fsync 2]
 //   Ten workers run LPOP while the master's whole pod crashes. Prints how many jobs are gone without having reached a worker.
 //   --pause  The time that a worker spends on a job, in milliseconds.
 //   --fsync  The time that is added to each fsync, in milliseconds.

@@ -5,7 +5,7 @@ import { bytes, KIB, MIB } from '../schema/quantities.js';
 /**
  * The default `maxmemory` is `memory * MAXMEMORY_SHARE - MAXMEMORY_RESERVE`. The reserve is a fixed size, because even
  * a small server needs memory for the process itself and for copy-on-write during a fork. After changing either
- * constant, run `node bench/run.mjs bench/memory`.
+ * constant, run `node bench/run.ts bench/memory`.
  */
 const MAXMEMORY_SHARE = 0.76;
 const MAXMEMORY_RESERVE = 28 * MIB;

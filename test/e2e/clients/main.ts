@@ -1,7 +1,7 @@
 // Runs each client snippet of docs/clients.md in several processes against each fault, and prints the longest outages.
 // CLUSTER_NETWORK must be a network namespace that can reach the cluster's pods and Services.
 //
-// node bench/run.mjs test/e2e/clients [OPTIONS]
+// node bench/run.ts test/e2e/clients [OPTIONS]
 //   --clients LIST  Comma-separated regular expressions that select clients, such as go,ioredis.
 //   --faults LIST   Comma-separated regular expressions that select faults.
 //   --processes N   Processes per client before the fault. The same number starts during it.

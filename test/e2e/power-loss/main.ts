@@ -1,4 +1,4 @@
-// node bench/run.mjs test/e2e/power-loss [--engine redis] [--seed 1] [--runs 6] [--faults 50] [--checkout .] [--keep]
+// node bench/run.ts test/e2e/power-loss [--engine redis] [--seed 1] [--runs 6] [--faults 50] [--checkout .] [--keep]
 //   Rehearses a durable topology on disks that lose power, under random overlapping faults. Prints one line of JSON for each
 //   run, and exits with 1 if a run loses a write, is not linearizable, fails an audit of the copies, or does not recover. See bench/records/durability.md.
 //   --seed      The seed of the first run. It determines the faults, but not the timing of the processes.

@@ -1,4 +1,4 @@
-// node bench/run.mjs test/e2e/queues [--times 30] [--faults crash,switchover] [--profiles durable]
+// node bench/run.ts test/e2e/queues [--times 30] [--faults crash,switchover] [--profiles durable]
 //   Runs Sidekiq, BullMQ and Celery against a rehearsal of each profile, and injects each fault while all workers are
 //   busy. The profiles take turns. Prints how many enqueued jobs never ran, and how many ran more than once.
 //   The checkout must be built. Exits with 1 if `durable` loses a job.

@@ -6,7 +6,7 @@ import { read, root } from './support/pages.js';
 const page = read('docs/api.md');
 
 it('the API reference is current, and every type that it mentions is exported and documented', () => {
-  const { stdout, stderr, status } = spawnSync(process.execPath, ['tools/docs/reference.mjs', '--print'], {
+  const { stdout, stderr, status } = spawnSync(process.execPath, ['tools/docs/reference.ts', '--print'], {
     cwd: root,
     encoding: 'utf8',
   });

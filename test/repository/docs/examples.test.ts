@@ -8,7 +8,7 @@ import { parseAllDocuments } from 'yaml';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import * as library from '../../../src/index.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
-import { esbuildAssets } from '../../../tools/build/asset-plugins.mjs';
+import { esbuildAssets } from '../../../tools/build/asset-plugins.ts';
 import { mainOf } from './support/apps.js';
 import { BLOCKS, type Block, root } from './support/pages.js';
 

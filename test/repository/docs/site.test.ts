@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { listPages, routeOf, sidebarOf } from '../../../tools/site/navigation.mjs';
+import { listPages, routeOf, sidebarOf } from '../../../tools/site/navigation.ts';
 import { CHROMIUM } from '../../support/chromium.js';
 import { anchorsOf, PAGES, read, root } from './support/pages.js';
 

@@ -13,7 +13,7 @@ import { build } from 'esbuild';
 import { expect, it } from 'vitest';
 import { CONDITION_LIST } from '../../../src/contract/condition-definitions.js';
 import { REQUIREMENTS } from '../../../src/contract/requirements.js';
-import { noticesOf } from '../../../tools/build/notices.mjs';
+import { noticesOf } from '../../../tools/build/notices.ts';
 import { synth } from '../../unit/constructs/synth.js';
 import { read, root } from '../docs/support/pages.js';
 

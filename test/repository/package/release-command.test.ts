@@ -4,7 +4,7 @@ import { Shell } from '../../support/shell.js';
 import { folderWith } from '../../unit/cli/command.js';
 import { read, root } from '../docs/support/pages.js';
 
-const release = (version: string) => `node '${root}/tools/build/release.mjs' ${version}`;
+const release = (version: string) => `node '${root}/tools/build/release.ts' ${version}`;
 const PROTECT_TAGS = `printf '#!/bin/sh\\ntest $1 = refs/heads/main' >../origin/hooks/update && chmod +x ../origin/hooks/update`;
 const STATE = 'git status --porcelain && git rev-parse HEAD && git ls-remote origin';
 

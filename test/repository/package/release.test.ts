@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { notesOf } from '../../../tools/build/release-notes.mjs';
+import { notesOf } from '../../../tools/build/release-notes.ts';
 import { read, root } from '../docs/support/pages.js';
 
 const PAGE = 'https://github.com/example/redis';

@@ -2,19 +2,21 @@
 // The options come from the types that src/index.ts exports, so a new factory or option is tested without being listed.
 import { join } from 'node:path';
 import { ApiObject, Testing } from 'cdk8s';
-import ts from 'typescript6';
-import { expect, test } from 'vitest';
+import { API, ModuleKind, ScriptTarget, SymbolFlags, type Symbol as TsSymbol, type Type } from 'typescript/sync';
+import { afterAll, expect, test } from 'vitest';
 import * as api from '../../../src/index.js';
 import type { PlainObject } from './synth.js';
 
 const SOURCE = join(import.meta.dirname, '../../../src');
-const program = ts.createProgram([join(SOURCE, 'index.ts')], {
-  module: ts.ModuleKind.NodeNext,
-  target: ts.ScriptTarget.ESNext,
+const compiler = new API();
+afterAll(() => compiler.close());
+const program = compiler.createProgram([join(SOURCE, 'index.ts')], {
+  module: ModuleKind.NodeNext,
+  target: ScriptTarget.ESNext,
   strict: true,
   types: [],
 });
-const checker = program.getTypeChecker();
+const { checker } = program.getProject();
 
 /** An option, and a function that builds the argument with a given spelling of its name. */
 interface Option {
@@ -22,21 +24,22 @@ interface Option {
   spelled(name: string): unknown;
 }
 
-const isOurs = (symbol?: ts.Symbol) =>
-  symbol?.declarations?.some((node) => node.getSourceFile().fileName.startsWith(SOURCE)) ?? false;
-const isPublic = (symbol: ts.Symbol) =>
-  isOurs(symbol) && !symbol.getJsDocTags().some(({ name }) => name === 'internal');
+const isOurs = (symbol: TsSymbol) =>
+  symbol.declarations.some((node) => node.resolve()?.getSourceFile().fileName.startsWith(SOURCE));
+const isPublic = (symbol: TsSymbol) =>
+  isOurs(symbol) && !symbol.getJsDocTags(checker).some(({ name }) => name === 'internal');
 
 /** The types of objects that come from other libraries. */
 const FOREIGN = ['NamedResource', 'CpuAmount', 'BindableContainer', 'BindableWorkload'];
 
-function optionsIn(type: ts.Type): Option[] {
-  if (type.isUnion()) return type.types.flatMap(optionsIn);
-  if (checker.isArrayType(type)) {
-    const items = checker.getTypeArguments(type as ts.TypeReference).flatMap(optionsIn);
+function optionsIn(type: Type): Option[] {
+  if (type.isUnionType()) return type.getTypes().flatMap(optionsIn);
+  if (type.isTypeReference() && checker.isArrayType(type)) {
+    const items = checker.getTypeArguments(type).flatMap(optionsIn);
     return items.map(({ name, spelled }) => ({ name, spelled: (typed) => [spelled(typed)] }));
   }
-  if (type.isClass() || FOREIGN.includes(type.symbol?.name)) return [];
+  const symbol = type.getSymbol();
+  if (symbol && (symbol.flags & SymbolFlags.Class || FOREIGN.includes(symbol.name))) return [];
   return type
     .getProperties()
     .filter(isOurs)
@@ -64,16 +67,16 @@ function use(owner: string, value: unknown): void {
 
 interface Callable {
   readonly title: string;
-  readonly parameters: readonly ts.Symbol[];
+  readonly parameters: readonly TsSymbol[];
   call(values: unknown[]): unknown;
 }
 
-function callablesOf(symbol: ts.Symbol): Callable[] {
+function callablesOf(symbol: TsSymbol): Callable[] {
   const { name } = symbol;
   const owner = (api as PlainObject)[name];
   if (typeof owner !== 'function') return [];
   const statics = checker.getTypeOfSymbol(symbol);
-  const methods = (type: ts.Type, invoke: (method: string, values: unknown[]) => unknown) =>
+  const methods = (type: Type, invoke: (method: string, values: unknown[]) => unknown) =>
     type
       .getProperties()
       .filter(isPublic)
@@ -82,31 +85,32 @@ function callablesOf(symbol: ts.Symbol): Callable[] {
           .getTypeOfSymbol(method)
           .getCallSignatures()
           .map(
-            ({ parameters }): Callable => ({
+            (signature): Callable => ({
               title: `${name}.${method.name}`,
-              parameters,
+              parameters: signature.getParameters(),
               call: (values) => invoke(method.name, values),
             }),
           ),
       );
-  const constructors = statics.getConstructSignatures().filter(({ parameters }) => parameters[0]?.name === 'scope');
+  const constructors = statics
+    .getConstructSignatures()
+    .map((signature) => signature.getParameters())
+    .filter(([first]) => first?.name === 'scope');
   return [
-    ...constructors.map(({ parameters }): Callable => ({ title: name, parameters, call: (all) => new owner(...all) })),
+    ...constructors.map((parameters): Callable => ({ title: name, parameters, call: (all) => new owner(...all) })),
     ...methods(statics, (method, values) => use(name, owner[method](...values))),
     ...methods(checker.getDeclaredTypeOfSymbol(symbol), (method, all) => (topology({}) as PlainObject)[method](...all)),
   ];
 }
 
-function validArgument({ name }: ts.Symbol): unknown {
+function validArgument({ name }: TsSymbol): unknown {
   if (name === 'scope') return Testing.chart();
   if (name === 'target') return new ApiObject(Testing.chart(), 'app', { apiVersion: 'apps/v1', kind: 'Deployment' });
   return name === 'addresses' ? ['old'] : 'old';
 }
 
 const CALLABLES = checker
-  .getExportsOfModule(
-    checker.getSymbolAtLocation(program.getSourceFile(join(SOURCE, 'index.ts')) as ts.Node) as ts.Symbol,
-  )
+  .getExportsOfModule(checker.getSymbolOfSourceFile(join(SOURCE, 'index.ts')) as TsSymbol)
   .flatMap((symbol) => callablesOf(checker.getAliasedSymbol(symbol)));
 
 const WITH_OPTIONS = CALLABLES.flatMap((callable) =>

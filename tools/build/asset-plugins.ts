@@ -3,10 +3,14 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
-import { asComment, noticesOf } from './notices.mjs';
-import { propDocs } from './prop-docs.mjs';
+import { build, type Plugin as EsbuildPlugin } from 'esbuild';
+import type { Plugin as VitePlugin } from 'vitest/config';
+import manifest from '../../package.json' with { type: 'json' };
+import { asComment, noticesOf } from './notices.ts';
+import { outputOf } from './output.ts';
+import { propDocs } from './prop-docs.ts';
 
+/** The absolute path of the repository's root. */
 export const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 
 const PROGRAM = 'program:';
@@ -14,13 +18,20 @@ const DOCSTRINGS = 'docstrings:props';
 const VERSION = 'package:version';
 const TEXTS = /\.(sh|lua|md)$/;
 
+interface ProgramBundle {
+  readonly text: string;
+  readonly notices: readonly string[];
+  /** The absolute paths of the bundled files. */
+  readonly inputs: string[];
+}
+
 /**
  * Creates the esbuild plugin that provides the imports in src/assets.d.ts. One plugin instance bundles each program
  * only once, even if several outputs embed it.
  * @param allNotices Receives the licence notices of the embedded programs.
  */
-export function esbuildAssets(allNotices = new Set()) {
-  const programs = new Map();
+export function esbuildAssets(allNotices = new Set<string>()): EsbuildPlugin {
+  const programs = new Map<string, Promise<ProgramBundle>>();
   return {
     name: 'assets',
     setup(build) {
@@ -30,8 +41,7 @@ export function esbuildAssets(allNotices = new Set()) {
         sideEffects: false,
       }));
       build.onLoad({ filter: /.*/, namespace: 'program' }, async ({ path }) => {
-        if (!programs.has(path)) programs.set(path, bundleProgram(path));
-        const { text, inputs, notices } = await programs.get(path);
+        const { text, inputs, notices } = await programs.getOrInsertComputed(path, bundleProgram);
         for (const notice of notices) allNotices.add(notice);
         return { contents: text, loader: 'text', watchFiles: inputs };
       });
@@ -41,7 +51,7 @@ export function esbuildAssets(allNotices = new Set()) {
         return { contents: asModule(docstrings).code, watchFiles: inputs };
       });
       build.onResolve({ filter: /^package:version$/ }, ({ path }) => ({ path, namespace: 'package' }));
-      build.onLoad({ filter: /.*/, namespace: 'package' }, async () => ({ contents: await version(), loader: 'text' }));
+      build.onLoad({ filter: /.*/, namespace: 'package' }, () => ({ contents: manifest.version, loader: 'text' }));
       build.onLoad({ filter: TEXTS }, async ({ path }) => ({
         contents: await readFile(path, 'utf8'),
         loader: 'text',
@@ -51,10 +61,10 @@ export function esbuildAssets(allNotices = new Set()) {
 }
 
 /** The bundled programs, by entry point. Each Vitest project has its own plugin, and they share these bundles. */
-const testPrograms = new Map();
+const testPrograms = new Map<string, Promise<ProgramBundle>>();
 
 /** Creates the Vite plugin that provides the imports in src/assets.d.ts to the tests. */
-export function viteAssets() {
+export function viteAssets(): VitePlugin {
   return {
     name: 'assets',
     enforce: 'pre',
@@ -69,8 +79,7 @@ export function viteAssets() {
     async load(id) {
       if (id.startsWith(`\0${PROGRAM}`)) {
         const entry = id.slice(PROGRAM.length + 1);
-        if (!testPrograms.has(entry)) testPrograms.set(entry, bundleProgram(entry));
-        const { text, inputs } = await testPrograms.get(entry);
+        const { text, inputs } = await testPrograms.getOrInsertComputed(entry, bundleProgram);
         for (const input of inputs) this.addWatchFile(input);
         return asModule(text);
       }
@@ -79,17 +88,13 @@ export function viteAssets() {
         for (const input of inputs) this.addWatchFile(input);
         return asModule(docstrings);
       }
-      if (id === `\0${VERSION}`) return asModule(await version());
+      if (id === `\0${VERSION}`) return asModule(manifest.version);
       return TEXTS.test(id) ? asModule(await readFile(id, 'utf8')) : null;
     },
   };
 }
 
-async function version() {
-  return JSON.parse(await readFile(join(root, 'package.json'), 'utf8')).version;
-}
-
-function asModule(value) {
+function asModule(value: unknown): { code: string; map: null } {
   return { code: `export default ${JSON.stringify(value)};`, map: null };
 }
 
@@ -97,7 +102,7 @@ function asModule(value) {
  * Bundles an in-pod program into one minified CommonJS file for the stock `node` image, version 20 or newer. Returns
  * its text, license notices and input files.
  */
-async function bundleProgram(entry) {
+async function bundleProgram(entry: string): Promise<ProgramBundle> {
   const result = await build({
     absWorkingDir: root,
     entryPoints: [join('src', entry)],
@@ -115,11 +120,10 @@ async function bundleProgram(entry) {
     logLevel: 'silent',
     plugins: [leanRedisClient()],
   });
-  const [output] = result.outputFiles;
   const notices = noticesOf(result.metafile, root);
   // The text becomes a YAML block scalar, so it must have no trailing spaces and must end with a newline.
   return {
-    text: `${output.text.trimEnd()}\n${asComment(notices)}`,
+    text: `${outputOf(result).trimEnd()}\n${asComment(notices)}`,
     notices,
     inputs: Object.keys(result.metafile.inputs).map((path) => join(root, path)),
   };
@@ -139,7 +143,7 @@ const UNUSED_BY_REDIS_CLIENT = new Map([
  * Creates an esbuild plugin that replaces the unused modules of ioredis with stubs. They are a quarter of ioredis, and
  * would otherwise be in every user's manifests.
  */
-function leanRedisClient() {
+function leanRedisClient(): EsbuildPlugin {
   return {
     name: 'lean-redis-client',
     setup(build) {

@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { build } from 'esbuild';
-import { root } from './asset-plugins.mjs';
-import { asComment, noticesOf } from './notices.mjs';
+import { build, type Plugin, type PluginBuild } from 'esbuild';
+import { root } from './asset-plugins.ts';
+import { asComment, noticesOf } from './notices.ts';
+import { outputOf } from './output.ts';
 
 const FOLDER = join(root, 'simulator/web');
 const require = createRequire(import.meta.url);
@@ -23,7 +24,7 @@ export class Chart {}
 const NODE_SHIMS = ['basename', 'extname', 'isIP', 'join', 'resolve'];
 
 /** Builds the simulator's web page. Returns the contents of its files by file name. */
-export async function buildPage() {
+export async function buildPage(): Promise<Record<'index.html' | 'simulator.css' | 'simulator.js', string>> {
   const result = await build({
     absWorkingDir: root,
     entryPoints: ['simulator/web/main.ts'],
@@ -40,11 +41,11 @@ export async function buildPage() {
     plugins: [forBrowser()],
   });
   const notices = noticesOf(result.metafile, root);
-  const text = (name) => readFileSync(join(FOLDER, name), 'utf8');
+  const text = (name: string) => readFileSync(join(FOLDER, name), 'utf8');
   return {
     'index.html': text('index.html'),
     'simulator.css': text('simulator.css'),
-    'simulator.js': `${result.outputFiles[0].text.trimEnd()}\n${asComment(notices)}`,
+    'simulator.js': `${outputOf(result).trimEnd()}\n${asComment(notices)}`,
   };
 }
 
@@ -52,7 +53,7 @@ export async function buildPage() {
  * Generates the source of a browser replacement for a Node.js module. Each export that is not in `NODE_SHIMS` becomes a
  * function that throws.
  */
-function nodeShim(path) {
+function nodeShim(path: string): string {
   const names = Object.keys(require(path)).filter((name) => /^[A-Za-z]\w*$/.test(name) && name !== 'default');
   const own = names.filter((name) => NODE_SHIMS.includes(name));
   return [
@@ -62,8 +63,8 @@ function nodeShim(path) {
   ].join('\n');
 }
 
-function forBrowser() {
-  const standIn = (filter, namespace, contents) => (plugin) => {
+function forBrowser(): Plugin {
+  const standIn = (filter: RegExp, namespace: string, contents: string) => (plugin: PluginBuild) => {
     plugin.onResolve({ filter }, ({ path }) => ({ path, namespace, sideEffects: false }));
     plugin.onLoad({ filter: /.*/, namespace }, () => ({ contents, resolveDir: root }));
   };

@@ -1,13 +1,13 @@
-// `npm run check`: runs the checks that parts.mjs defines. It needs no installed npm package.
-import { spawn, spawnSync } from 'node:child_process';
+// `npm run check`: runs the checks that parts.ts defines. It needs no installed npm package.
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { PARTS, partsNamed, slackFor } from './parts.mjs';
-import { install } from './programs.mjs';
-import { PROMISES } from './promises.mjs';
+import { PARTS, type Part, partsNamed, type Step, slackFor } from './parts.ts';
+import { install, type Need } from './programs.ts';
+import { PROMISES } from './promises.ts';
 import {
   countsOf,
   judge,
@@ -16,10 +16,11 @@ import {
   readRecords,
   record,
   statusOf,
+  type TestResult,
   testedCode,
   testsIn,
   totalsOf,
-} from './results.mjs';
+} from './results.ts';
 
 const USAGE = `Usage: npm run check -- [OPTION…] [GROUP or PART…] [-- VITEST_OPTION…]
 
@@ -41,27 +42,43 @@ const OPTIONS = {
   cluster: { type: 'string' },
   record: { type: 'boolean' },
   results: { type: 'string' },
-};
+} as const;
 
-const CLUSTER_SCRIPTS = { kind: ['test/e2e/kind/with-cluster.sh'], current: [] };
+interface RunOptions {
+  /** The value of `--cluster`. */
+  readonly cluster?: string;
+  /** The options for Vitest. */
+  readonly filters: readonly string[];
+  /** The folder for reports and logs. */
+  readonly results: string;
+  readonly isRecorded: boolean;
+}
+
+interface PartResult {
+  readonly tests: readonly TestResult[];
+  /** The part's line in the summary. */
+  readonly line: string;
+}
+
+const CLUSTER_SCRIPTS: Record<string, string[]> = { kind: ['test/e2e/kind/with-cluster.sh'], current: [] };
 /** The variables that select tests or change their inputs. The slack factors are part of the record instead. */
 const CHANGES_TESTS = /^(FAULT_(?!SLACK$)\w+|BUSY_THREADS|MANIFESTS|\w+_SEEDS|SCHEDULES|SEED|UPGRADE_FROM)$/;
 /** The exit status of `timeout` if the command has not finished in time. */
 const TIMED_OUT = 124;
 
-const isRoot = process.getuid() === 0;
-let running;
+const isRoot = process.getuid?.() === 0;
+let running: ChildProcess | undefined;
 let isInterrupted = false;
 
 process.chdir(join(import.meta.dirname, '../..'));
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {
-  console.error(error.message);
+  console.error((error as Error).message);
   process.exitCode = 2;
 }
 
-async function main(args) {
+async function main(args: readonly string[]): Promise<number> {
   const end = args.includes('--') ? args.indexOf('--') : args.length;
   const { values, positionals } = parseArgs({ args: args.slice(0, end), options: OPTIONS, allowPositionals: true });
   const names = positionals.length > 0 ? positionals : ['change'];
@@ -95,7 +112,7 @@ async function main(args) {
   const filters = args.slice(end + 1);
   // A filtered run proves nothing about the whole part.
   const isRecorded = filters.length === 0 && (values.record || selected.some(isForRelease)) && hasStandardInputs();
-  const runs = [];
+  const runs: PartResult[] = [];
   for (const part of selected.filter((one) => !leftOut.includes(one))) {
     if (isInterrupted) break;
     runs.push(await runPart(part, { cluster, filters, results, isRecorded }));
@@ -104,41 +121,41 @@ async function main(args) {
 }
 
 /** Whether no variable changes the tests. Otherwise, it prints that variable. */
-function hasStandardInputs() {
+function hasStandardInputs(): boolean {
   const variable = Object.keys(process.env).find((name) => CHANGES_TESTS.test(name));
   if (variable) console.log(`This run is not recorded, because ${variable} is set.`);
   return variable === undefined;
 }
 
-function isForRelease({ group }) {
+function isForRelease({ group }: Part): boolean {
   return group === 'release';
 }
 
-function interrupt() {
+function interrupt(): void {
   isInterrupted = true;
   running?.kill('SIGTERM');
 }
 
-function listOf(parts) {
+function listOf(parts: readonly Part[]): string {
   const [records, { src }] = [readRecords(), testedCode()];
   const width = Math.max(...PARTS.map(({ name }) => name.length));
-  const line = ({ name, minutes, about }) =>
+  const line = ({ name, minutes, about }: Part) =>
     `${name.padEnd(width)} ${String(minutes).padStart(3)} min  ${about} [${statusOf(name, records, src)}]`;
   return parts.map(line).join('\n');
 }
 
-function needsOf({ needs = [], onCluster }, cluster) {
+function needsOf({ needs = [], onCluster }: Part, cluster: string | undefined): readonly Need[] {
   return onCluster && cluster === 'kind' ? [...needs, 'kind'] : needs;
 }
 
-async function runPart(part, options) {
+async function runPart(part: Part, options: RunOptions): Promise<PartResult> {
   console.log(`=== ${part.name}: ${part.about}`);
   const [began, code] = [Date.now(), testedCode()];
   const folder = mkdtempSync(join(options.results, `${part.name}-`));
-  const errors = [];
+  const errors: string[] = [];
   // A filter selects tests, so a part without any must not pass.
-  let reported = options.filters.length > 0 ? [] : undefined;
-  let slack;
+  let reported: TestResult[] | undefined = options.filters.length > 0 ? [] : undefined;
+  let slack: Record<string, string> | undefined;
   try {
     const programs = install(needsOf(part, options.cluster), folder, options.isRecorded || isForRelease(part));
     slack = slackOf(part);
@@ -153,7 +170,7 @@ async function runPart(part, options) {
     }
     rmSync(programs.CHECK_BIN, { recursive: true });
   } catch (error) {
-    errors.push(error.message);
+    errors.push((error as Error).message);
   }
   if (isInterrupted) errors.push('The run was interrupted.');
 
@@ -162,7 +179,7 @@ async function runPart(part, options) {
   const tests = judge(part.name, { tests: reported, errors, promises });
   const seconds = Math.round((Date.now() - began) / 1000);
   if (options.isRecorded) {
-    const [date, load] = [new Date(began).toISOString().slice(0, 10), Math.round(loadavg()[2])];
+    const [date, load] = [new Date(began).toISOString().slice(0, 10), Math.round(loadavg()[2] ?? 0)];
     record({ part: part.name, ...code, date, seconds, load, slack }, tests);
   }
   const counts = countsOf(tests);
@@ -171,25 +188,31 @@ async function runPart(part, options) {
   return { tests, line };
 }
 
-function applies({ root, isVitest }, filters) {
+function applies({ root, isVitest }: Step, filters: readonly string[]): boolean {
   if (filters.length > 0 && (!isVitest || root === 'only-for-other-users')) return false;
   return root !== 'only-for-other-users' || !isRoot;
 }
 
 /** Returns the factors for the limits of the end-to-end tests, in which the caller's variables take precedence. */
-function slackOf({ onCluster, needs = [] }) {
+function slackOf({ onCluster, needs = [] }: Part): Record<string, string> | undefined {
   if (!onCluster && !needs.includes('machine-packages')) return undefined;
-  const isSlowMachine = spawnSync('node', ['bench/run.mjs', 'bench/idle/speed']).status === 0;
+  const isSlowMachine = spawnSync('node', ['bench/run.ts', 'bench/idle/speed']).status === 0;
   const defaults = Object.entries(slackFor(isSlowMachine));
   return Object.fromEntries(defaults.map(([name, factor]) => [name, process.env[name] ?? factor]));
 }
 
-function commandOf(part, step, report, env, { cluster, filters }) {
+function commandOf(
+  part: Part,
+  step: Step,
+  report: string,
+  env: NodeJS.ProcessEnv,
+  { cluster, filters }: RunOptions,
+): string[] {
   // The cluster tests take minutes each, so their progress is shown.
   const reporter = part.onCluster ? 'default' : './test/support/brief-reporter.ts';
   const reporting = [...filters, `--reporter=${reporter}`, '--reporter=json', `--outputFile.json=${report}`];
   return [
-    ...(part.onCluster ? (CLUSTER_SCRIPTS[cluster] ?? [resolve(cluster)]) : []),
+    ...(part.onCluster && cluster ? (CLUSTER_SCRIPTS[cluster] ?? [resolve(cluster)]) : []),
     ...(step.root && !isRoot
       ? ['sudo', '--preserve-env', '--set-home', 'env', `PATH=${env.PATH}:/usr/sbin:/sbin`]
       : []),
@@ -199,24 +222,24 @@ function commandOf(part, step, report, env, { cluster, filters }) {
   ];
 }
 
-async function execute([program, ...args], env) {
+async function execute([program = '', ...args]: readonly string[], env: NodeJS.ProcessEnv): Promise<number | null> {
   running = spawn(program, args, { env, stdio: ['ignore', 'inherit', 'inherit'] });
   const [status] = await once(running, 'exit');
   return status;
 }
 
 /** Gives the files that a step has created as root to the user, so that later steps can overwrite them. */
-function returnFiles(folder) {
-  const owner = `${process.getuid()}:${process.getgid()}`;
+function returnFiles(folder: string): void {
+  const owner = `${process.getuid?.()}:${process.getgid?.()}`;
   spawnSync('sudo', ['chown', '--recursive', '--no-dereference', '--from=0', owner, '.', folder], { stdio: 'inherit' });
 }
 
-function testsAt(report) {
+function testsAt(report: string): TestResult[] {
   return existsSync(report) ? testsIn(JSON.parse(readFileSync(report, 'utf8'))) : [];
 }
 
 /** Prints the failures last, because CI often keeps only the end of a long log. Returns the exit status. */
-function summarize(runs, leftOut, results) {
+function summarize(runs: readonly PartResult[], leftOut: readonly Part[], results: string): number {
   const tests = runs.flatMap((run) => run.tests);
   const counts = countsOf(tests);
   const lines = [

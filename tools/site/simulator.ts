@@ -2,13 +2,14 @@
 // gets the site's font and navigation bar here.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildPage } from '../build/page.mjs';
+import { buildPage } from '../build/page.ts';
+import type { PageLink } from './navigation.ts';
 
 /**
  * Writes the simulator into the folder `simulator` of the built site.
- * @param links The entries of the navigation bar, each with a `text` and the `link` of a page.
+ * @param links The entries of the navigation bar.
  */
-export async function writeSimulator(outDir, links) {
+export async function writeSimulator(outDir: string, links: readonly PageLink[]): Promise<void> {
   const files = await buildPage();
   const anchors = links.map(({ text, link }) => `<a href="..${link}.html">${text}</a>`);
   files['index.html'] = files['index.html'].replace('<header>', `<nav>${anchors.join('')}</nav><header>`);

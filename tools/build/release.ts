@@ -15,11 +15,11 @@ try {
   }
   release(version);
 } catch (error) {
-  console.error(error.message);
+  console.error((error as Error).message);
   process.exitCode = 1;
 }
 
-function release(version) {
+function release(version: string): void {
   const tag = `v${version}`;
   checkRepository();
   checkVersion(version);
@@ -32,13 +32,15 @@ function release(version) {
   } catch (error) {
     // The working tree was clean, so this discards only the changes of this script.
     run('git', 'reset', '--hard', start);
-    throw new Error(`${error.message}\nThe local changes were undone. Unless origin has the release, try again.`);
+    throw new Error(
+      `${(error as Error).message}\nThe local changes were undone. Unless origin has the release, try again.`,
+    );
   }
   console.log(`Pushed ${tag}. When the Release workflow's checks have passed, approve its job 'publish'.`);
   run('git', 'tag', '--no-sign', tag);
 }
 
-function checkRepository() {
+function checkRepository(): void {
   if (run('git', 'status', '--porcelain', '--untracked-files') !== '') {
     throw new Error('There are local changes. Commit or stash them.');
   }
@@ -49,9 +51,9 @@ function checkRepository() {
   }
 }
 
-function checkVersion(version) {
+function checkVersion(version: string): void {
   if (!/^\d+\.\d+\.\d+$/.test(version)) throw new Error("Pass a version, as in 'npm run release -- 0.2.0'.");
-  const [newest] = run('git', 'tag', '--list', 'v[0-9]*', '--sort=-version:refname').split('\n');
+  const [newest = ''] = run('git', 'tag', '--list', 'v[0-9]*', '--sort=-version:refname').split('\n');
   if (`v${version}`.localeCompare(newest, 'en', { numeric: true }) <= 0) {
     throw new Error(`${newest} is already released. Choose a higher version.`);
   }
@@ -60,7 +62,7 @@ function checkVersion(version) {
   }
 }
 
-function writeVersion(version) {
+function writeVersion(version: string): void {
   run('npm', 'version', version, '--no-git-tag-version', '--allow-same-version');
   const today = new Date().toISOString().slice(0, 10);
   rewrite('CHANGELOG.md', (text) => text.replace(UNRELEASED, `## ${version} (${today})`));
@@ -75,10 +77,10 @@ function writeVersion(version) {
   run('npm', 'run', 'synth');
 }
 
-function rewrite(file, change) {
+function rewrite(file: string, change: (text: string) => string): void {
   writeFileSync(file, change(readFileSync(file, 'utf8')));
 }
 
-function run(program, ...args) {
+function run(program: string, ...args: string[]): string {
   return execFileSync(program, args, { encoding: 'utf8', stdio: 'pipe' }).trim();
 }

@@ -15,15 +15,16 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { build } from 'esbuild';
-import { esbuildAssets, root } from './asset-plugins.mjs';
-import { noticesOf } from './notices.mjs';
-import { buildPage } from './page.mjs';
+import { type BuildOptions, build, type Plugin } from 'esbuild';
+import manifest from '../../package.json' with { type: 'json' };
+import { esbuildAssets, root } from './asset-plugins.ts';
+import { noticesOf } from './notices.ts';
+import { outputOf } from './output.ts';
+import { buildPage } from './page.ts';
 
 const out = join(root, 'build');
-const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
-const notices = new Set();
+const notices = new Set<string>();
 const assets = esbuildAssets(notices);
 
 const shared = {
@@ -32,7 +33,7 @@ const shared = {
   platform: 'node',
   target: 'node26',
   logLevel: 'warning',
-};
+} satisfies BuildOptions;
 
 const program = {
   ...shared,
@@ -42,7 +43,7 @@ const program = {
   metafile: true,
   outdir: 'build',
   supported: { 'dynamic-import': false },
-};
+} satisfies BuildOptions;
 
 const K8S_MODULE = 'cdk8s-plus-27/lib/imports/k8s.js';
 
@@ -50,7 +51,7 @@ const K8S_MODULE = 'cdk8s-plus-27/lib/imports/k8s.js';
  * Creates an esbuild plugin that imports the generated Kubernetes classes from `path` instead of bundling them. The
  * package then has one copy, which is parsed only by the commands that need it.
  */
-const sharedK8s = (path) => ({
+const sharedK8s = (path: string): Plugin => ({
   name: 'shared-k8s',
   setup(build) {
     build.onResolve({ filter: /^(\.|\.\.\/kube)\/k8s\.js$/ }, () => ({ path, external: true, sideEffects: false }));
@@ -83,7 +84,7 @@ write('main.js', "#!/usr/bin/env node\nrequire('./cli.js');\n", 0o755);
 const heading = 'The files in this directory contain code from the following third-party packages.';
 write('THIRD-PARTY-NOTICES.txt', `${[heading, ...[...notices].sort()].join('\n\n')}\n`);
 
-async function buildLibrary() {
+async function buildLibrary(): Promise<void> {
   await buildProgram('lib/k8s', K8S_MODULE);
   await build({
     ...shared,
@@ -100,7 +101,7 @@ async function buildLibrary() {
   write('lib/index.d.mts', "export * from './index.js';\n");
 }
 
-async function buildWebPage() {
+async function buildWebPage(): Promise<void> {
   mkdirSync(join(out, 'web'), { recursive: true });
   for (const [name, text] of Object.entries(await buildPage())) write(`web/${name}`, text);
 }
@@ -109,32 +110,32 @@ async function buildWebPage() {
  * Bundles `entry` into build/NAME.js for the published package. Only the package's declared dependencies are loaded
  * from node_modules.
  */
-async function buildProgram(name, entry) {
-  const external = Object.keys({ ...dependencies, ...peerDependencies });
+async function buildProgram(name: string, entry: string): Promise<void> {
+  const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies });
   const plugins = [assets, sharedK8s('./lib/k8s.js')];
   const result = await build({ ...program, entryPoints: [entry], external, plugins });
   for (const notice of noticesOf(result.metafile, root)) notices.add(notice);
-  write(`${name}.js`, result.outputFiles[0].contents);
+  write(`${name}.js`, outputOf(result));
 }
 
 /** Builds a tool that is not published, and can therefore load development dependencies. */
-async function buildTool(name, entry) {
+async function buildTool(name: string, entry: string): Promise<void> {
   const result = await build({ ...program, entryPoints: [entry], packages: 'external', plugins: [assets] });
-  write(`${name}.js`, result.outputFiles[0].contents);
+  write(`${name}.js`, outputOf(result));
 }
 
 /** Writes a file atomically, so that a concurrent process never reads a partial file. */
-function write(file, contents, mode = 0o644) {
+function write(file: string, contents: string, mode = 0o644): void {
   const path = join(out, file);
   const part = `${path}.${process.pid}`;
   writeFileSync(part, contents, { mode });
   renameSync(part, path);
 }
 
-function run(command, args, options = {}) {
+function run(command: string, args: readonly string[]): Promise<void> {
   return new Promise((resolve, reject) => {
     // tsc prints its errors on standard output, which `cdk8s synth` discards.
-    const child = spawn(command, args, { cwd: root, stdio: ['ignore', 2, 2], ...options });
+    const child = spawn(command, args, { cwd: root, stdio: ['ignore', 2, 2] });
     child.on('error', reject);
     child.on('exit', (status) => (status === 0 ? resolve() : reject(new Error(`${command} ${args.join(' ')} failed`))));
   });

@@ -1,44 +1,62 @@
 // The definition of all checks. The workflows and .ci/run only call `npm run check`, which runs these parts.
+import type { Need } from './programs.ts';
 
 /** The groups of parts. Each includes the groups before it. */
-const GROUPS = ['change', 'pull-request', 'release'];
+const GROUPS = ['change', 'pull-request', 'release'] as const;
+type Group = (typeof GROUPS)[number];
 
-/**
- * @typedef {object} Step
- * @property {string[]} command
- * @property {boolean} [isVitest] Whether the command takes Vitest's options, and so can report each test.
- * @property {'needed' | 'only-for-other-users'} [root] Runs the command as root, through sudo if necessary.
- *
- * @typedef {object} Part
- * @property {string} name
- * @property {string} group The first of `GROUPS` that includes the part.
- * @property {string} about
- * @property {number} minutes The estimated duration on two slow cores. A step is killed after three times as long.
- * @property {Step[]} steps
- * @property {string[]} [needs] Keys of `INSTALLERS` in programs.mjs.
- * @property {boolean} [onCluster] Whether the part needs a disposable cluster. It must then have only one step.
- * @property {boolean} [provesPromises] Whether the test of each of the README's promises must pass in this part.
- * @property {Record<string, string>} [env]
- */
+export interface Step {
+  readonly command: readonly string[];
+  /** Whether the command takes Vitest's options, and so can report each test. */
+  readonly isVitest?: boolean;
+  /** Runs the command as root, through sudo if necessary. */
+  readonly root?: 'needed' | 'only-for-other-users';
+}
 
-const npm = (...words) => ({ command: ['npm', 'run', '-s', ...words] });
-const vitest = (...words) => ({ command: ['node_modules/.bin/vitest', 'run', ...words], isVitest: true });
-const program = (...words) => ({ command: ['node', 'bench/run.mjs', ...words] });
-const asRoot = (step) => ({ ...step, root: 'needed' });
+interface PartDefinition {
+  readonly name: string;
+  readonly about: string;
+  /** The estimated duration on two slow cores. A step is killed after three times as long. */
+  readonly minutes: number;
+  readonly steps: readonly Step[];
+  readonly needs?: readonly Need[];
+  /** Whether the part needs a disposable cluster. It must then have only one step. */
+  readonly onCluster?: boolean;
+  /** Whether the test of each of the README's promises must pass in this part. */
+  readonly provesPromises?: boolean;
+  readonly env?: Readonly<Record<string, string>>;
+}
 
-const LOCAL = ['build', 'engines', 'old-redis', 'tools', 'all-packages'];
-const ON_MACHINES = ['build', 'engines', 'machine-packages'];
-const ON_CLUSTER = ['build', 'cluster-tools'];
+export interface Part extends PartDefinition {
+  /** The first of `GROUPS` that includes the part. */
+  readonly group: Group;
+}
+
+const npm = (...words: string[]): Step => ({ command: ['npm', 'run', '-s', ...words] });
+const vitest = (...words: string[]): Step => ({
+  command: ['node_modules/.bin/vitest', 'run', ...words],
+  isVitest: true,
+});
+const program = (...words: string[]): Step => ({ command: ['node', 'bench/run.ts', ...words] });
+const asRoot = (step: Step): Step => ({ ...step, root: 'needed' });
+
+const LOCAL: Need[] = ['build', 'engines', 'old-redis', 'tools', 'all-packages'];
+const ON_MACHINES: Need[] = ['build', 'engines', 'machine-packages'];
+const ON_CLUSTER: Need[] = ['build', 'cluster-tools'];
 
 /** Splits a suite into `count` parts. `define` gets the Vitest option that selects one of them. */
-function shards(name, count, define) {
+function shards(
+  name: string,
+  count: number,
+  define: (shard: string) => Omit<PartDefinition, 'name'>,
+): PartDefinition[] {
   return Array.from({ length: count }, (_, index) => ({
     name: `${name}-${index + 1}`,
     ...define(`--shard=${index + 1}/${count}`),
   }));
 }
 
-function faultCatalogue(profile, engine) {
+function faultCatalogue(profile: string, engine: string): PartDefinition {
   return {
     name: `faults-${profile}`,
     about: `The fault catalogue in the ${profile} profile, on ${engine}`,
@@ -50,7 +68,7 @@ function faultCatalogue(profile, engine) {
   };
 }
 
-const CHANGE = [
+const CHANGE: PartDefinition[] = [
   {
     name: 'lint',
     about: 'Formatting, imports, unused code, wording and types',
@@ -71,7 +89,7 @@ const CHANGE = [
   },
 ];
 
-const PULL_REQUEST = [
+const PULL_REQUEST: PartDefinition[] = [
   {
     name: 'smoke',
     about: "The README's first example on a cluster, with Redis and with Valkey",
@@ -104,7 +122,7 @@ const PULL_REQUEST = [
   },
 ];
 
-const RELEASE = [
+const RELEASE: PartDefinition[] = [
   ...shards('long-integration', 2, (shard) => ({
     about: 'All tests with real servers',
     minutes: 30,
@@ -179,24 +197,24 @@ const RELEASE = [
   },
 ];
 
-/** @type {Part[]} */
-export const PARTS = [CHANGE, PULL_REQUEST, RELEASE].flatMap((parts, index) =>
-  parts.map((part) => ({ ...part, group: GROUPS[index] })),
-);
+const DEFINITIONS: Record<Group, PartDefinition[]> = { change: CHANGE, 'pull-request': PULL_REQUEST, release: RELEASE };
+
+export const PARTS: readonly Part[] = GROUPS.flatMap((group) => DEFINITIONS[group].map((part) => ({ ...part, group })));
 
 /**
  * Returns the factors by which the tests relax their limits on time and CPU usage. The limits are goals for a cluster
  * with its own CPUs, and here the cluster and the tests share a machine. No factor ever allows a lost write.
  */
-export function slackFor(isSlowMachine) {
+export function slackFor(isSlowMachine: boolean): Record<string, string> {
   const slack = isSlowMachine ? '3' : '2';
   // Many limits include time that Kubernetes needs. For example, kube-proxy can use 1 s of the 1.5 s of a cutover.
   return { CLUSTER_SLACK: '2.5', FAULT_SLACK: slack, IDLE_SLACK: slack };
 }
 
 /** Returns the parts with these names, or in these groups, in the order of `PARTS`. Throws if a name is unknown. */
-export function partsNamed(names) {
-  const includes = (name, part) => name === part.name || GROUPS.indexOf(name) >= GROUPS.indexOf(part.group);
+export function partsNamed(names: readonly string[]): Part[] {
+  const includes = (name: string, part: Part) =>
+    name === part.name || GROUPS.slice(GROUPS.indexOf(part.group)).some((group) => group === name);
   const unknown = names.find((name) => !PARTS.some((part) => includes(name, part)));
   if (unknown !== undefined) {
     throw new Error(`There is no group or part '${unknown}'. To list them, run: npm run check -- --list release`);

@@ -8,12 +8,12 @@ import { build } from 'esbuild';
 
 const args = process.argv.slice(2);
 
-function run(file, rest) {
+function run(file: string, rest: readonly string[]): number {
   const { status } = spawnSync(process.execPath, [file, ...rest], { stdio: 'inherit' });
   return status ?? 1;
 }
 
-if (['check', 'pages', 'plot'].includes(args[0])) {
+if (['check', 'pages', 'plot'].includes(args[0] ?? '')) {
   const folder = mkdtempSync(join(tmpdir(), 'fault-commands-'));
   const program = join(folder, 'commands.mjs');
   const entryPoints = [join(import.meta.dirname, 'commands.ts')];

@@ -10,10 +10,10 @@ const root = join(import.meta.dirname, '../..');
 const isBuilt = existsSync(join(root, 'build/main.js'));
 const { npm_command: command } = process.env;
 
-if (!isBuilt && command !== 'ci' && hasBuildTools()) await import('./build.mjs');
+if (!isBuilt && command !== 'ci' && hasBuildTools()) await import('./build.ts');
 
 /** Whether the development dependencies for the build are installed. */
-function hasBuildTools() {
+function hasBuildTools(): boolean {
   const require = createRequire(import.meta.url);
   try {
     return require.resolve('esbuild') !== undefined && require.resolve('typescript/package.json') !== undefined;

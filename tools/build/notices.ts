@@ -1,6 +1,7 @@
 // Licence notices for third-party code in bundles, generated from esbuild's metafile.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Metafile } from 'esbuild';
 
 const PACKAGE_DIR = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/;
 const LEGAL_FILE = /^(licen[cs]e|copying|notice)\b/i;
@@ -10,7 +11,7 @@ const LEGAL_FILE = /^(licen[cs]e|copying|notice)\b/i;
  * @param root The directory that the paths in the metafile are relative to.
  * @throws Error if a package has no licence file, because it must not be distributed without one.
  */
-export function noticesOf(metafile, root) {
+export function noticesOf(metafile: Metafile, root: string): string[] {
   const directories = Object.values(metafile.outputs)
     .flatMap(({ inputs }) => Object.entries(inputs))
     .flatMap(([path, { bytesInOutput }]) => (bytesInOutput > 0 && PACKAGE_DIR.exec(path)?.[0]) || []);
@@ -20,15 +21,15 @@ export function noticesOf(metafile, root) {
 /**
  * Formats the licence notices as a comment for the end of a JavaScript file, so that every copy of the code has them.
  */
-export function asComment(notices) {
+export function asComment(notices: readonly string[]): string {
   if (notices.length === 0) return '';
   const lines = ['This file contains the following third-party packages.', '', ...notices.join('\n\n').split('\n')];
   return `${lines.map((line) => `// ${line}`.trimEnd()).join('\n')}\n`;
 }
 
-function noticeOf(directory) {
-  const read = (file) => readFileSync(join(directory, file), 'utf8');
-  const { name, version, license } = JSON.parse(read('package.json'));
+function noticeOf(directory: string): string {
+  const read = (file: string) => readFileSync(join(directory, file), 'utf8');
+  const { name, version, license }: Record<'name' | 'version' | 'license', string> = JSON.parse(read('package.json'));
   const files = readdirSync(directory).filter((file) => LEGAL_FILE.test(file));
   if (files.length === 0) {
     throw new Error(`${name} ${version} has no licence file, so it cannot be bundled. Use another package.`);

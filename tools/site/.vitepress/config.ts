@@ -1,16 +1,16 @@
 // The documentation site. `npm run site` builds it into build/site from the Markdown pages of the repository.
 //   SITE_BASE        the path under which the site is served, such as /cdk8s-redis-sentinel
 //   SITE_REPOSITORY  the URL of the repository on GitHub; without it, links to source files become plain text
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { slug } from 'github-slugger';
 import { defineConfig } from 'vitepress';
-import { root } from '../../build/asset-plugins.mjs';
-import { githubPages } from '../markdown.mjs';
-import { listPages, sidebarOf } from '../navigation.mjs';
-import { writeSimulator } from '../simulator.mjs';
+import manifest from '../../../package.json' with { type: 'json' };
+import { root } from '../../build/asset-plugins.ts';
+import { githubPages } from '../markdown.ts';
+import { listPages, sidebarOf } from '../navigation.ts';
+import { writeSimulator } from '../simulator.ts';
 
-const { name, description } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const { name, description } = manifest;
 const repository = process.env.SITE_REPOSITORY;
 const pages = listPages(root);
 const nav = [

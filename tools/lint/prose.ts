@@ -1,6 +1,6 @@
 // Checks wording with textlint. Prints every finding, and fails if there is one.
-//   prose.mjs           checks the pages, the sources and the charts
-//   prose.mjs PATH...   checks only these files or folders
+//   prose.ts           checks the pages, the sources and the charts
+//   prose.ts PATH...   checks only these files or folders
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { createLinter, loadLinterFormatter, loadTextlintrc } from 'textlint';

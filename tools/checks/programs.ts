@@ -23,6 +23,11 @@ const RCLONE_VERSION = '1.73.3';
 
 const CONDA_CLIENT = ['micromamba', 'mamba', 'conda'].find(isInstalled);
 
+/** The environment of a part's steps. `CHECK_BIN` is the folder with the links to the installed programs. */
+export type PartEnvironment = NodeJS.ProcessEnv & { readonly CHECK_BIN: string };
+type Installer = (env: PartEnvironment) => void;
+export type Need = keyof typeof INSTALLERS;
+
 /** What a part can need. Each function installs it if necessary, and adds it to the part's environment. */
 const INSTALLERS = {
   build: () => run('npm', 'run', '-s', 'build'),
@@ -63,10 +68,10 @@ const INSTALLERS = {
   },
   python: (env) => link(env, 'python=3.15.1', 'python3.15'),
   'machine-packages': () => run('sh', 'tools/prerequisites.sh', 'machines'),
-};
+} satisfies Record<string, Installer>;
 
 /** The installers that replace those of the same name if there is no conda client. Tests of other tools are skipped. */
-const WITHOUT_CONDA = {
+const WITHOUT_CONDA: Partial<Record<Need, Installer>> = {
   engines(env) {
     console.log("No conda client is on the PATH, so the system's engines replace the pinned ones.");
     console.log('If they are too old for a test, install micromamba, mamba or conda.');
@@ -83,11 +88,10 @@ const WITHOUT_CONDA = {
 
 /**
  * Installs programs, and returns the environment in which they come before the system's.
- * @param needs keys of `INSTALLERS`
  * @param folder an existing folder for the links to the programs
  * @param mustPin whether a missing conda client is an error, instead of a reason to use the system's engines
  */
-export function install(needs, folder, mustPin) {
+export function install(needs: readonly Need[], folder: string, mustPin: boolean): PartEnvironment {
   if (!existsSync('node_modules')) run('npm', 'ci', '--no-audit', '--no-fund');
   const bin = mkdtempSync(join(folder, 'bin-'));
   // These variables would replace a pinned program.
@@ -98,21 +102,21 @@ export function install(needs, folder, mustPin) {
   return env;
 }
 
-function isInstalled(program) {
+function isInstalled(program: string): boolean {
   return spawnSync('sh', ['-c', 'command -v "$0"', program]).status === 0;
 }
 
 /** Adds a server program for the tests that use several versions. */
-function addEngine(env, path) {
+function addEngine(env: PartEnvironment, path: string): void {
   env.ENGINES = [path, env.ENGINES].join(delimiter);
 }
 
 /** Puts only the programs that start with `prefix` on the PATH. Valkey's package also has a `redis-server`. */
-function link(env, spec, prefix) {
+function link(env: PartEnvironment, spec: string, prefix: string): void {
   linkFolder(env, fromConda(spec), prefix);
 }
 
-function linkFolder(env, folder, prefix) {
+function linkFolder(env: PartEnvironment, folder: string, prefix: string): void {
   for (const program of readdirSync(folder).filter((name) => name.startsWith(prefix))) {
     rmSync(join(env.CHECK_BIN, program), { force: true });
     symlinkSync(join(folder, program), join(env.CHECK_BIN, program));
@@ -120,7 +124,7 @@ function linkFolder(env, folder, prefix) {
 }
 
 /** Installs a package, given as `NAME=VERSION`, into its own folder. Returns the folder of its programs. */
-function fromConda(spec) {
+function fromConda(spec: string): string {
   const prefix = join(CACHE, spec.replace('=', '-'));
   const marker = join(prefix, 'complete');
   if (!existsSync(marker)) {
@@ -149,7 +153,7 @@ function fromConda(spec) {
 }
 
 /** Builds a Go program, given as `PACKAGE@VERSION`, into its own folder. Returns that folder. */
-function fromGo(spec) {
+function fromGo(spec: string): string {
   const name = spec.replace(/.*\//, '');
   const folder = join(CACHE, name);
   if (!existsSync(join(folder, name.replace(/@.*/, '')))) {
@@ -159,6 +163,6 @@ function fromGo(spec) {
   return folder;
 }
 
-function run(program, ...args) {
+function run(program: string, ...args: string[]): void {
   execFileSync(program, args, { stdio: ['ignore', 'inherit', 'inherit'] });
 }

@@ -1,5 +1,6 @@
+import type { Theme } from 'vitepress';
 import DefaultTheme from 'vitepress/theme';
-import { MermaidDiagram } from './mermaid-diagram.mjs';
+import { MermaidDiagram } from './mermaid-diagram.ts';
 import './style.css';
 
 export default {
@@ -7,4 +8,4 @@ export default {
   enhanceApp({ app }) {
     app.component('MermaidDiagram', MermaidDiagram);
   },
-};
+} satisfies Theme;

@@ -1,8 +1,15 @@
+export interface ReadmePromise {
+  readonly promise: string;
+  readonly file: string;
+  /** A part of the test's name. */
+  readonly name: string;
+}
+
 /**
- * The README's promises, each with the quick test that checks it on real servers. `name` is a part of that test's name.
+ * The README's promises, each with the quick test that checks it on real servers.
  * The part `quick` fails if one of these tests is skipped.
  */
-export const PROMISES = [
+export const PROMISES: readonly ReadmePromise[] = [
   {
     promise: 'Planned restarts lose no writes',
     file: 'test/integration/topology/planned-stop.test.ts',

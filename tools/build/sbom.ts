@@ -2,14 +2,19 @@
 // `npm sbom` would miss the bundled packages, because package.json lists them as development dependencies.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import manifest from '../../package.json' with { type: 'json' };
 
-const read = (path) => readFileSync(join(import.meta.dirname, '../..', path), 'utf8');
-const manifest = JSON.parse(read('package.json'));
-const locked = Object.entries(JSON.parse(read('package-lock.json')).packages);
+interface LockFile {
+  /** The installed packages, by the path of their folder. */
+  readonly packages: Record<string, { readonly version?: string; readonly integrity?: string }>;
+}
 
-// The build generates these headings from the bundler's list of inputs. See notices.mjs.
+const read = (path: string) => readFileSync(join(import.meta.dirname, '../..', path), 'utf8');
+const lockFile: LockFile = JSON.parse(read('package-lock.json'));
+
+// The build generates these headings from the bundler's list of inputs. See notices.ts.
 const headings = read('build/THIRD-PARTY-NOTICES.txt').matchAll(/^=== (\S+) (\S+) \((.+)\) ===$/gm);
-const bundled = [...headings].map(([, name, version, license]) => ({
+const bundled = [...headings].map(([, name = '', version = '', license]) => ({
   ...library(name, version),
   description: 'Bundled into the package.',
   licenses: [{ expression: license }],
@@ -28,19 +33,19 @@ const dependencies = [{ ref: component.purl, dependsOn: components.map(({ purl }
 const format = { bomFormat: 'CycloneDX', specVersion: '1.6', version: 1 };
 console.log(JSON.stringify({ ...format, metadata: { component }, components, dependencies }, undefined, 2));
 
-function library(name, version) {
+function library(name: string, version?: string) {
   const purl = `pkg:npm/${name.replace('@', '%40')}${version ? `@${version}` : ''}`;
   return { type: 'library', 'bom-ref': purl, name, version, purl };
 }
 
 /** Returns the SHA-512 hash of a package's archive in the registry, in hexadecimal. */
-function archiveHash(name, version) {
+function archiveHash(name: string, version: string): string {
   // A copy that is shipped inside another package has no hash of its own.
-  const entry = locked
+  const entry = Object.entries(lockFile.packages)
     .filter(([path]) => path.endsWith(`node_modules/${name}`))
     .map(([, each]) => each)
     .find((each) => each.version === version && each.integrity?.startsWith('sha512-'));
-  if (!entry) {
+  if (!entry?.integrity) {
     throw new Error(`package-lock.json has no SHA-512 hash for ${name} ${version}. Reinstall that package.`);
   }
   return Buffer.from(entry.integrity.slice('sha512-'.length), 'base64').toString('hex');

@@ -1,17 +1,17 @@
 // Prints the release notes for a tag, from the version's section of CHANGELOG.md.
 //
-// Usage: node tools/build/release-notes.mjs TAG REPOSITORY_URL
-import { readFileSync, realpathSync } from 'node:fs';
+// Usage: node tools/build/release-notes.ts TAG REPOSITORY_URL
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-
-const root = join(fileURLToPath(import.meta.url), '../../..');
+import manifest from '../../package.json' with { type: 'json' };
 
 /**
- * Extracts a version's section from the changelog and makes its links absolute. Throws if the tag or the section does
- * not match the version.
+ * Returns the release notes: the version's section of the changelog, with links that point to the files at `tag`.
+ * @param version the version in package.json
+ * @param repository the URL of the repository on GitHub
+ * @throws Error if the tag does not match the version, or the changelog has no dated section for the version
  */
-export function notesOf(changelog, version, tag, repository) {
+export function notesOf(changelog: string, version: string, tag: string, repository: string): string {
   if (tag !== `v${version}`) throw new Error(`the tag of version ${version} is v${version}, got '${tag}'`);
   const sections = changelog.split(/^## /m).slice(1);
   const section = sections.find((text) => text.startsWith(`${version} (`));
@@ -30,10 +30,10 @@ export function notesOf(changelog, version, tag, repository) {
   );
 }
 
-const headOf = (section) => section.split('\n', 1)[0];
+const headOf = (section: string): string => section.split('\n', 1)[0] ?? '';
 
-if (process.argv[1] && realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const [tag = '', repository = ''] = process.argv.slice(2);
-  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  console.log(notesOf(readFileSync(join(root, 'CHANGELOG.md'), 'utf8'), version, tag, repository));
+  const changelog = readFileSync(join(import.meta.dirname, '../../CHANGELOG.md'), 'utf8');
+  console.log(notesOf(changelog, manifest.version, tag, repository));
 }

@@ -1,4 +1,0 @@
-import type { Metafile } from 'esbuild';
-
-export declare function noticesOf(metafile: Metafile, root: string): string[];
-export declare function asComment(notices: readonly string[]): string;

@@ -1,3 +1,0 @@
-import type { ReadmePromise } from './results.mjs';
-
-export declare const PROMISES: readonly ReadmePromise[];
