@@ -1,5 +1,5 @@
 // @module-tag long
-// Follows "Upgrade from a pre-release build" in CHANGELOG.md.
+// Follows the steps for cbd060ea in docs/upgrading.md.
 import { execSync } from 'node:child_process';
 import { beforeAll, expect, it } from 'vitest';
 import { stringify } from 'yaml';
@@ -13,7 +13,7 @@ import { provideImages } from './support/images.js';
 const PRE_RELEASE = 'cbd060ea933b2ca519a56b3d529d823d44c631f5';
 const USERS = { generated: {}, users: [{ name: 'shop', keys: ['shop:*'] }] };
 const TOPOLOGY = { memory: '256Mi', auth: { generated: {} }, verification: true, access: { master: true } };
-/** The changelog's commands are for a cdk8s app. docs/day-2.md gives these forms for a topology file. */
+/** The page's commands are for a cdk8s app. docs/day-2.md gives these forms for a topology file. */
 const FOR_FILES = { 'npx cdk8s synth': 'cdkrs synth', 'dist/': 'dist/production' };
 
 let oldCli: string;
@@ -45,15 +45,17 @@ async function deployOld(purpose: string, keys: object, user = 'default') {
   const cli = `timeout 10 redis-cli -e -h production-master --user ${user} --pass ${password} --no-auth-warning`;
   const stop = async () => {
     edit({ stopped: true });
-    await shell.must(example('CHANGELOG.md', 'wait --for=delete', { ...FOR_FILES, 'cdkrs synth': `${oldCli} synth` }));
+    await shell.must(
+      example('docs/upgrading.md', 'wait --for=delete', { ...FOR_FILES, 'cdkrs synth': `${oldCli} synth` }),
+    );
   };
   const start = async (profile?: string) => {
     edit({ profile });
-    await shell.must(example('CHANGELOG.md', 'diff dist/ --cluster', FOR_FILES), { failures: [1] });
-    const [apply = '', status = ''] = example('CHANGELOG.md', 'status production', FOR_FILES).split('\n');
+    await shell.must(example('docs/upgrading.md', 'diff dist/ --cluster', FOR_FILES), { failures: [1] });
+    const [apply = '', status = ''] = example('docs/upgrading.md', 'status production', FOR_FILES).split('\n');
     await shell.must(apply);
     await shell.until(status, /^production: healthy/);
-    await shell.must(example('CHANGELOG.md', 'prune production'));
+    await shell.must(example('docs/upgrading.md', 'prune production'));
     expect(await shell.must('cdkrs verify production')).toContain('production: healthy');
   };
   const ask = (words: string, expected: RegExp) => shell.until(inPod('shop', `${cli} ${words}`), expected);

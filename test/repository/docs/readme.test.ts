@@ -12,8 +12,10 @@ it('the README states the package version', () => {
   expect(README).toContain(`Version ${JSON.parse(read('package.json')).version}`);
 });
 
-it('the README opens with charts/quickstart.ts', () => {
-  expect(blocksOf('README.md')[0]?.text).toBe(read('charts/quickstart.ts'));
+it('the README opens with the two commands, and then charts/quickstart.ts', () => {
+  const [commands, chart] = blocksOf('README.md');
+  expect(commands?.text).toMatch(/^npm ci && npm start .*\nnpm ci && npm test .*\n$/);
+  expect(chart?.text).toBe(read('charts/quickstart.ts'));
 });
 
 it("the README's YAML creates the same objects as its first chart", () => {
