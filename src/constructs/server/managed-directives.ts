@@ -46,8 +46,6 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'replica-ignore-disk-write-errors':
     'If disk errors were ignored, a replica that cannot write to its disk could be promoted.',
   'cluster-enabled': 'A topology uses Sentinel, not Redis Cluster.',
-  'cluster-announce-hostname':
-    'The agents use this setting to report how recent the data of each server is after a full outage.',
   databases:
     'A topology has the standard 16 databases. With more, servers with default settings could not load its data.',
   maxmemory: "Set the top-level 'maxmemory' instead, which is checked against 'memory'.",

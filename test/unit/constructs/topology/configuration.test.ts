@@ -26,8 +26,7 @@ const DEFAULTS: RedisConfigProps = {
 const BUDGET = new RedisConfig(DEFAULTS).budget;
 
 /** The directives that the agent adds for each pod. */
-const OF_THE_AGENT =
-  /^(bind|port|dir|replica-announce|requirepass|masterauth|masteruser|replica-priority|replicaof|cluster-announce)/m;
+const OF_THE_AGENT = /^(bind|port|dir|replica-announce|requirepass|masterauth|masteruser|replica-priority|replicaof)/m;
 
 describe('redis.conf', () => {
   test.each([
