@@ -44,7 +44,9 @@ it('a standby follows through failovers and a cut link, unseen by the master', T
   east.link.heal();
   await east.stopWriting();
   await west.until('following');
-  expect(await west.missingOn('cache-0', east)).toEqual(await east.missingOn(await rehearsal.healthy(), east));
+  expect(east.acknowledged.size).toBeGreaterThan(0);
+  expect(await east.missingOn(await rehearsal.healthy(), east)).toEqual([]);
+  expect(await west.missingOn('cache-0', east)).toEqual([]);
   expect(await west.fullSyncs()).toBe(fullSyncs);
   expect(west.log.filter((line) => line.includes('A partial resync is not possible'))).toEqual([]);
 });

@@ -73,8 +73,7 @@ it('the load program records a failover without split brain', async () => {
   const heir = await rehearsal.masterOtherThan(master);
   await rehearsal.healthy();
   const found = await finish({ from, to: Date.now() });
-  expect(found.lostConfirmed).toEqual([]);
-  expect(found.lost.length).toBeLessThan(3);
+  expect(found.lost).toEqual([]);
   // The outage must be longer than the normal interval between two writes.
   expect(found.writeOutage.ms).toBeGreaterThan(15);
   expect(found.writeOutage.ms).toBeLessThan(4500);
@@ -114,7 +113,7 @@ it('the load program shows that a hung master acknowledges no write after its su
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
   const found = await hang(rehearsal, master, true);
   expect(found.twoMasters).toMatchObject({ ms: 0, writes: 0 });
-  expect(found.lostConfirmed).toEqual([]);
+  expect(found.lost).toEqual([]);
 });
 
 describe('the load program prints the state of every server', () => {

@@ -25,11 +25,11 @@ it('gives the same result and the same events for the same seed', () => {
 });
 
 it.each(CATALOGUE.map(({ name }) => name))(
-  '%s loses no confirmed write in durable, and the topology recovers',
+  '%s loses no acknowledged write in durable, and the topology recovers',
   (fault) => {
-    const { lostConfirmed, healthy, gap } = measure({ shape: durable, fault, load: CONFIRMED }, 1);
-    expect({ lostConfirmed, healthy: Number.isFinite(healthy), writes: Number.isFinite(gap) }).toEqual({
-      lostConfirmed: 0,
+    const { lost, healthy, gap } = measure({ shape: durable, fault, load: CONFIRMED }, 1);
+    expect({ lost, healthy: Number.isFinite(healthy), writes: Number.isFinite(gap) }).toEqual({
+      lost: 0,
       healthy: true,
       writes: true,
     });
