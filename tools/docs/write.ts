@@ -8,7 +8,6 @@ import { CHARTS, renderChart } from './charts.js';
 import { withCommands } from './commands.js';
 import { CONFIGURATION_INDEX, configurationPages } from './configuration.js';
 import { withDiffOutput } from './diff-output.js';
-import { withDurabilityTables } from './durability.js';
 import { extract } from './medians.js';
 import { jobOfPage, withSimulated } from './simulated.js';
 
@@ -25,9 +24,6 @@ rewrite('docs/day-2.md', (page) =>
   withDiffOutput(page, readFileSync(join(ROOT, 'charts/production.yaml'), 'utf8'), join(__dirname, 'main.js')),
 );
 rewrite('docs/metrics.md', withAlertTable);
-rewrite('bench/records/durability.md', (page) =>
-  withDurabilityTables(page, readFileSync(join(ROOT, 'bench/records/durability.jsonl'), 'utf8')),
-);
 rewrite('docs/cli.md', (page) => {
   const described = execFileSync(process.execPath, [join(__dirname, 'main.js'), 'help', '--json'], {
     encoding: 'utf8',

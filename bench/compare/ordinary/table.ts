@@ -1,5 +1,5 @@
 import { markdownTable } from '../../../test/e2e/cluster/support/figures.js';
-import { filled } from '../../../test/e2e/faults/report.js';
+import { filled, groups } from '../../../test/e2e/faults/report.js';
 import type { TrialConditions } from '../record.js';
 import { plainRivalOf } from '../systems.js';
 import { conditionsOf, titleOf } from '../tables.js';
@@ -80,13 +80,20 @@ export function workloadTables(trials: Trials): string {
 
 /** Returns the results that are worse than those of plain Sentinel, with their reasons. */
 export function verdictOf(trials: Trials): string {
-  const differences = differencesIn(trials).map((difference) => {
-    const { workload, profile, counts, pauses } = difference;
-    const reason = reasonFor(difference) ?? '**This difference is not intended.**';
-    return `- \`${profile}\` in \`${workload}\`: ${[...counts, ...pauses].join(', ')}. ${reason}`;
+  // Profiles with the same difference share a row.
+  const same = groups(differencesIn(trials), ({ workload, counts, pauses }) => [workload, ...counts, ...pauses].join());
+  const rows = [...same.values()].map((differences) => {
+    const first = differences[0] as Difference;
+    return [
+      WORKLOADS[first.workload]?.title ?? first.workload,
+      differences.map(({ profile }) => `\`${profile}\``).join(', '),
+      [...first.counts, ...first.pauses].join(', '),
+      reasonFor(first) ?? '**This difference is not intended.**',
+    ];
   });
-  return differences.length > 0
-    ? ['These results are worse than those of plain Sentinel:\n', ...differences].join('\n')
+  const table = markdownTable(['Workload', 'Profile', 'Difference', 'Reason'], rows);
+  return rows.length > 0
+    ? ['These results are worse than those of plain Sentinel:', '', ...table].join('\n')
     : 'In these trials, `durable`, `async` and `cache` were never worse than plain Sentinel.';
 }
 

@@ -168,7 +168,7 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
     acceptedDifference: {
       pattern: /^`BUSY`$/,
       reason:
-        'The master [replies `BUSY` early](failure-modes.md#busy-servers), so that it is not taken for hung. A failover would lose writes.',
+        'The master [replies `BUSY` early](failure-modes.md#busy-servers), so that the Sentinels do not take it for hung and replace it.',
     },
     run(traffic) {
       traffic.limitCpu([traffic.master], 200);

@@ -57,7 +57,7 @@ it('a planned switch and the switch back lose nothing, pause writes briefly, and
     const fullSyncs = async () => (await active.fullSyncs()) + (await standby.fullSyncs());
     const before = await fullSyncs();
     for (let turn = 0; turn < 2; turn++) {
-      // The goal is 1 s, but both sites and Kubernetes compete for the CPUs. bench/records/benchmarks.md has the figures.
+      // The goal is 1 s, but both sites and Kubernetes compete for the CPUs.
       expect.soft(await switchUnderLoad(() => promote(standby, active))).toBeLessThanOrEqual(within(3000));
     }
     expect(await fullSyncs()).toBe(before);

@@ -1,12 +1,10 @@
-// test:durability [--profile durable] [--engine redis] [--faults 'master killed,isolated'] [--times 1] [--seconds 3600] [--keep]
+// node bench/run.ts test/e2e/durability [--profile durable] [--engine redis] [--faults 'master killed,isolated'] [--times 1] [--seconds 3600]
 //   Runs faults of test/e2e/faults against unchanged clients that never call WAIT, inside and outside the cluster. It
 //   counts lost writes and checks the history for linearizability. See bench/records/durability.md.
 //   --faults   Regular expressions, separated by commas. The faults run in this order.
 //   --seconds  No fault starts after this time.
-//   --keep     Adds each trial, including a failed one, to bench/records/durability.jsonl.
 //   It needs CLUSTER_NETWORK. FAULT_SECURED=yes turns on TLS and ACL users. EXTERNAL_ADDRESS is the IP address that serves
 //   the node ports (default: a node that survives the fault), and FAULT_FIRST_PORT is the first of them (default: 30100).
-import { appendFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
 import { NODE_IMAGE } from '../../../src/constructs/kube/images.js';
@@ -19,8 +17,7 @@ import { possible } from '../faults/selection.js';
 import { COMMIT, Stage } from '../faults/stage.js';
 import { buildChecker } from './history.js';
 import { commandPrograms, queuePrograms } from './programs.js';
-import { RECORD, type Trial } from './record.js';
-import { runTrial } from './trial.js';
+import { runTrial, type TrialOutcome } from './trial.js';
 
 /** The documented clients read their password only once. */
 const UNSUPPORTED_FAULT = 'password changed and pods rolled';
@@ -36,7 +33,6 @@ export async function main(args: readonly string[]): Promise<number> {
       faults: { type: 'string', default: '' },
       times: { type: 'string', default: '1' },
       seconds: { type: 'string', default: '3600' },
-      keep: { type: 'boolean', default: false },
     },
   });
   const [profile, engine] = [values.profile as ProfileName, values.engine as EngineKind];
@@ -72,7 +68,7 @@ export async function main(args: readonly string[]): Promise<number> {
       stageShape = fault.shape;
       stage ??= await Stage.build(profile, engine, { ...fault.shape, external: true });
       const outcome = await runTrial(stage, fault, commands, fault.name === QUEUE_FAULT ? queues : {});
-      const trial: Trial = {
+      const trial = {
         profile,
         engine,
         version: stage.version,
@@ -83,7 +79,6 @@ export async function main(args: readonly string[]): Promise<number> {
         ...outcome,
       };
       console.log(JSON.stringify(trial));
-      if (values.keep) appendFileSync(RECORD, `${JSON.stringify(trial)}\n`);
       if (trial.error !== undefined || (profile === 'durable' && !isLossless(trial))) failures++;
       // A broken topology would spoil the following trials.
       if (trial.error !== undefined) await deleteStage();
@@ -95,6 +90,6 @@ export async function main(args: readonly string[]): Promise<number> {
   return Number(failures > 0);
 }
 
-function isLossless({ clients = [], linearizable }: Trial): boolean {
+function isLossless({ clients = [], linearizable }: TrialOutcome): boolean {
   return linearizable === 'yes' && clients.every(({ lost }) => lost === 0);
 }

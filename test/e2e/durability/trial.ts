@@ -12,9 +12,13 @@ import type { CatalogueFault } from '../faults/fault.js';
 import type { Stage } from '../faults/stage.js';
 import { prepared, targetOf } from '../faults/trial.js';
 import { ExternalNetwork } from './external-network.js';
-import type { TrialOutcome } from './record.js';
 import { type ClientPlan, RemoteClient } from './remote-client.js';
-import { Workload } from './workload.js';
+import { Workload, type WorkloadResult } from './workload.js';
+
+/** A trial has either a result or an error. */
+export interface TrialOutcome extends Partial<WorkloadResult> {
+  readonly error?: string;
+}
 
 type Programs = Readonly<Record<string, Counting>>;
 

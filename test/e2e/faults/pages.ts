@@ -1,5 +1,6 @@
 import { type ClientOutcome, clientTable } from '../clients/record.js';
 import { type Figure, markdownTable, tableOf } from '../cluster/support/figures.js';
+import { type PowerLossLine, powerLossTables } from '../power-loss/record.js';
 import type { Outcome } from './outcome.js';
 import { daysOf, faultTable, filled, grouped, groups, seriesOf, sumOf, total } from './report.js';
 
@@ -9,6 +10,8 @@ const INDEX = 'docs/evidence.md';
 const BENCHMARKS = 'bench/records/benchmarks.md';
 /** The page with the client libraries' recovery times. */
 const CLIENTS = 'bench/records/clients.md';
+/** The page with the results of the power cuts. */
+const DURABILITY = 'bench/records/durability.md';
 /** Holds one page for each profile, and nothing else. */
 export const FOLDER = 'bench/records/faults';
 
@@ -18,6 +21,7 @@ export interface Measurements {
   readonly figures: readonly Figure[];
   /** The results of the client libraries. */
   readonly clients: readonly ClientOutcome[];
+  readonly powerLoss: readonly PowerLossLine[];
 }
 
 /**
@@ -30,6 +34,10 @@ export function readMeasurements(read: (path: string) => string): Measurements {
     outcomes: JSON.parse(record('report.json')),
     figures: JSON.parse(record('figures.json')),
     clients: JSON.parse(record('clients.json')),
+    powerLoss: record('power-cuts.jsonl')
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line)),
   };
 }
 
@@ -38,7 +46,7 @@ export function readMeasurements(read: (path: string) => string): Measurements {
  * @param read returns a page's current text
  */
 export function pagesOf(
-  { outcomes, figures, clients }: Measurements,
+  { outcomes, figures, clients, powerLoss }: Measurements,
   read: (page: string) => string,
 ): ReadonlyMap<string, string> {
   const profiles = [...groups(outcomes, ({ topology }) => topology.profile)];
@@ -47,12 +55,13 @@ export function pagesOf(
     [CLIENTS, filled(read(CLIENTS), 'clients', clientTable(clients))],
     [INDEX, indexOf(read(INDEX), outcomes)],
     [BENCHMARKS, filled(read(BENCHMARKS), 'cluster', tableOf(figures))],
+    [DURABILITY, filled(read(DURABILITY), 'power-loss', powerLossTables(powerLoss))],
     ...profiles.map(([profile, own]) => [`${FOLDER}/${profile}.md`, pageOf(profile, own)] as const),
   ]);
 }
 
 function indexOf(page: string, outcomes: readonly Outcome[]): string {
-  const withOverview = filled(page, 'faults', overview(outcomes));
+  const withOverview = filled(page, 'faults', `${overview(outcomes)}\n\n${violations(outcomes)}`);
   const withOrdinary = filled(withOverview, 'ordinary', outageTable(ORDINARY_FAULTS, outcomes));
   return filled(withOrdinary, 'slow', outageTable(SLOW_FAULTS, outcomes));
 }
@@ -123,6 +132,18 @@ const HEAD = [
 function overview(outcomes: readonly Outcome[]): string {
   const series = groups(outcomes, (outcome) => `${outcome.topology.profile}, ${seriesOf(outcome)}`);
   return markdownTable(HEAD, [...series.values()].map(overviewRow)).join('\n');
+}
+
+/** Names each guarantee that a trial has violated. */
+function violations(outcomes: readonly Outcome[]): string {
+  const items = outcomes.flatMap((outcome) =>
+    outcome.broken.map(
+      (what) => `- \`${outcome.topology.profile}\` on ${seriesOf(outcome)}, in the fault "${outcome.fault}": ${what}.`,
+    ),
+  );
+  return items.length === 0
+    ? 'No trial violated a guarantee.'
+    : ['These guarantees were violated:', '', ...items].join('\n');
 }
 
 function overviewRow(runs: readonly Outcome[]): string[] {

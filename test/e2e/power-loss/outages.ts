@@ -74,7 +74,7 @@ export function parseActivities(list: string): ActivityName[] {
   throw new Error(`--during has no activity '${unknown}'. Use ${NAMES.join(', ')}.`);
 }
 
-interface Cut {
+export interface Cut {
   readonly during: ActivityName;
   /** Whether the activity was still under way just before the cut. */
   readonly interrupted: boolean;

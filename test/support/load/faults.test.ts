@@ -237,7 +237,7 @@ describe('the report', () => {
 
 describe('the report pages', () => {
   const marked = (part: string) => `<!-- ${part}:begin -->\n<!-- ${part}:end -->\n`;
-  const read = () => ['faults', 'ordinary', 'slow', 'cluster', 'clients'].map(marked).join('');
+  const read = () => ['faults', 'ordinary', 'slow', 'cluster', 'clients', 'power-loss'].map(marked).join('');
   const pages = pagesOf(
     {
       outcomes: [
@@ -250,6 +250,7 @@ describe('the report pages', () => {
       ],
       figures: [],
       clients: [],
+      powerLoss: [],
     },
     read,
   );
@@ -260,6 +261,7 @@ describe('the report pages', () => {
       'bench/records/clients.md',
       'docs/evidence.md',
       'bench/records/benchmarks.md',
+      'bench/records/durability.md',
       'bench/records/faults/durable.md',
       'bench/records/faults/cache.md',
     ]);
@@ -269,7 +271,14 @@ describe('the report pages', () => {
     ]);
   });
 
-  const readmeOf = (...outcomes: Outcome[]) => pagesOf({ outcomes, figures: [], clients: [] }, read).get('README.md');
+  const pagesWith = (...outcomes: Outcome[]) => pagesOf({ outcomes, figures: [], clients: [], powerLoss: [] }, read);
+  const readmeOf = (...outcomes: Outcome[]) => pagesWith(...outcomes).get('README.md');
+
+  it('name each violated guarantee with its fault', () => {
+    const failed = outcome({ fault: 'master hangs', broken: ['7 writes lost'] });
+    expect(pagesWith(outcome(), failed).get('docs/evidence.md')).toContain('"master hangs": 7 writes lost.');
+    expect(pagesWith(outcome()).get('docs/evidence.md')).toContain('No trial violated a guarantee.');
+  });
 
   it("show each profile's lost acknowledged writes in the README", () => {
     const cache = outcome({ topology: { profile: 'cache', engine: 'redis', version: '8' }, lost: 5, acknowledged: 50 });
