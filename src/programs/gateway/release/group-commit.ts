@@ -13,6 +13,8 @@ const SLOW_MARKERS = 8;
 const RECENT_MARKERS = 16;
 /** How long the next group waits for the clients that have just got a reply, in fsyncs. */
 const GATHER_FSYNCS = 0.4;
+/** If most of those clients do not write again in that time, this many groups start without waiting for theirs. */
+const GROUPS_WITHOUT_GATHERING = 15;
 /** The longest delay of a request, in fsyncs. If a group takes longer, the disks are not the cause. */
 const MAX_DELAY_FSYNCS = 5;
 /** The longest delay of a request with any disk. `SCRIPT KILL` must reach a server that cannot confirm. */
@@ -33,6 +35,9 @@ export class GroupCommit {
   private delayed: (() => void)[] = [];
   /** The number of delayed requests at which the next group starts. */
   private awaited = Infinity;
+  /** The number of delayed requests from which the wait for them has paid off. */
+  private worthwhile = 0;
+  private groupsWithoutGathering = 0;
 
   constructor(private readonly host: Pick<RelayHost, 'after'>) {}
 
@@ -59,9 +64,10 @@ export class GroupCommit {
 
   /** Starts the next group once this many clients, which are getting their replies, have had time to write again. */
   released(clients: number): void {
-    if (clients === 0 || this.fsyncMs === 0) this.startGroup();
+    if (clients === 0 || this.fsyncMs === 0 || this.groupsWithoutGathering-- > 0) this.startGroup();
     else {
       this.awaited = (this.awaited === Infinity ? this.delayed.length : this.awaited) + clients;
+      this.worthwhile = this.awaited - Math.floor(clients / 2);
       this.startWithin(GATHER_FSYNCS * this.fsyncMs);
     }
   }
@@ -69,6 +75,8 @@ export class GroupCommit {
   /** Forwards the delayed requests. */
   startGroup(): void {
     const { delayed } = this;
+    if (delayed.length < this.worthwhile) this.groupsWithoutGathering = GROUPS_WITHOUT_GATHERING;
+    this.worthwhile = 0;
     this.delayed = [];
     this.isOpen = true;
     this.awaited = Infinity;
