@@ -69,7 +69,7 @@ function faultTable(trials: Trials): string[] {
         titleOf(system),
         ...outages,
         lossOf(cell),
-        cell.map(({ lost }) => lost ?? 'unknown').join(', '),
+        cell.every(({ lost }) => lost === 0) ? '' : cell.map(({ lost }) => lost ?? 'unknown').join(', '),
       ];
     }),
   );
