@@ -6,6 +6,7 @@ import type { Auth } from '../auth/auth.js';
 import { milliseconds } from '../schema/quantities.js';
 import { sentinelPortOf, serverPortOf } from '../server/profile.js';
 import type { AclProps } from './acl.js';
+import { engineInImage } from './props/engine.js';
 import type { TopologySettings } from './settings.js';
 
 /** Returns the names of the server pods. Each is also the name of the pod's own Service. */
@@ -84,7 +85,9 @@ export function aclPropsOf(settings: TopologySettings): AclProps {
     engine: engine.kind,
     unsafeCommands: [
       ...(engine.kind === 'redis' && !settings.allowHashFieldTtls ? Object.keys(FIELD_TTL_COMMANDS) : []),
-      ...unsafeCommandsOf(engine).filter((command) => !settings.allowUnsafeCommands?.includes(command)),
+      ...unsafeCommandsOf(engineInImage(settings)).filter(
+        (command) => !settings.allowUnsafeCommands?.includes(command),
+      ),
     ],
     hasModules: settings.modules.length > 0,
     // A topology with backups can be restored in place at any time, and a restore logs in as `mover`.

@@ -354,6 +354,10 @@ it.each<[RedisSentinelProps, string[]]>([
   [{ engine: Engine.redis('8.10.5-alpine'), allowUnsafeCommands: ['vadd', 'xdel'] }, ['-xdelex', '-xackdel']],
   [{ engine: Engine.redis('8.12.2') }, ['-vadd']],
   [{ engine: Engine.valkey() }, []],
+  [{ images: { redis: 'mirror.example.com/redis:8.8.6-alpine' } }, ['-vadd', '-xdel', '-xdelex', '-xackdel']],
+  [{ engine: Engine.redis('7.4'), images: { redis: `redis:8.2@sha256:${'0'.repeat(64)}` } }, ['-vadd']],
+  [{ engine: Engine.redis('8.8'), images: { redis: 'example.com/ours:1' } }, ['-vadd', '-xdel', '-xdelex', '-xackdel']],
+  [{ engine: Engine.redis('8.8'), images: { redis: 'redis:8' } }, ['-vadd', '-xdel', '-xdelex', '-xackdel']],
 ])('the commands that lose data are denied on the affected versions: %j', (props, denied) => {
   expect(rights(synth(props).config, 'users.acl').default?.filter((rule) => /^-[vx]/.test(rule))).toEqual(denied);
 });

@@ -218,6 +218,12 @@ export function* engineRules(
 /** Matches the engine and its version in the name of an official image, also in a mirror. */
 const ENGINE_VERSION = /(?:^|\/)(redis|valkey):(\d+)(?:\.(\d+))?(?:$|[.@-])/;
 
+/** Returns the engine that the servers run. A version in the name of `images.redis` takes precedence over `engine`. */
+export function engineInImage({ engine, images }: EngineSettings): Engine {
+  const [, kind, major, minor] = ENGINE_VERSION.exec(images.engine) ?? [];
+  return kind === engine.kind && minor !== undefined ? Engine.of({ kind, version: `${major}.${minor}` }) : engine;
+}
+
 /** Refuses an image whose name shows that its engine is too old. A tag such as `7` pulls the newest minor version. */
 function* engineImageRules(image: string | undefined, profile: ProfileSettings['profile']): Generator<Violation> {
   const [, kind, major, minor = Infinity] = ENGINE_VERSION.exec(image ?? '') ?? [];
