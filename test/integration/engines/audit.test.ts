@@ -3,6 +3,7 @@ import { readdirSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { AOF_DIR } from '../../../src/redis/aof-manifest.js';
+import type { Info } from '../../../src/redis/info.js';
 import { audit, problemsOf } from '../../support/audit/audit.js';
 import { localFiles } from '../../support/audit/fresh-engine.js';
 import { orSkipped } from '../../support/or-skipped.js';
@@ -70,6 +71,19 @@ it('names a copy that it could not audit', async () => {
   const servers = await pair();
   await servers.replica.end();
   expect(await problems(servers)).toEqual(['not audited: replica: it does not reply']);
+});
+
+it('does not pass a server that has stopped writing the files that its configuration asks for', async () => {
+  const master = await bareServer(PROGRAMS[0] as Program, ...AOF);
+  await master.ask('CONFIG', 'SET', 'appendonly', 'no');
+  const problemsWith = async (configuration: string) => {
+    const files = async (info: Info) => ({ ...(await localFiles(info)), configuration });
+    return problemsOf(await audit([{ name: 'master', endpoint: master.endpoint, files }], { timeoutMs: 2000 }));
+  };
+  expect(await problemsWith('appendonly yes\nappendonly no\n')).toEqual([
+    'not audited: the files of master: they are being written, or the append-only file is off',
+  ]);
+  expect(await problemsWith('appendonly no\nappendonly yes\n')).toEqual([]);
 });
 
 const AFFECTED = PROGRAMS.filter(({ name }) => /^valkey 9\.1\.[0-5]$/.test(name));

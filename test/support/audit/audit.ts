@@ -78,7 +78,12 @@ export async function audit(servers: readonly AuditedServer[], options: AuditOpt
     };
     const auditFiles = async (server: AuditedServer, memory: Contents) => {
       const copy = `the files of ${server.name}`;
-      const info = await until(server, 'they are being written', hasWrittenFiles).catch(skip(copy));
+      const { configuration } = await server.files(await until(server, '', () => true));
+      // The first directive is the topology's. The agent can add another one for the server's start.
+      const needsAof = /^appendonly (\w+)/m.exec(configuration)?.[1] === 'yes';
+      const isReady = (info: Info) => hasWrittenFiles(info) && (!needsAof || info.get('aof_enabled') === '1');
+      const problem = 'they are being written, or the append-only file is off';
+      const info = await until(server, problem, isReady).catch(skip(copy));
       // Snapshots are expected to lack the latest writes.
       if (info?.get('aof_enabled') !== '1') return;
       const loaded = await readFiles(await server.files(info), reading);
