@@ -12,6 +12,9 @@ import type { TopologyManifest } from './topology-manifest.js';
 /** The first Redis version whose data files Valkey cannot read. */
 const FIRST_INCOMPATIBLE_REDIS = '7.4';
 
+const TEST_STREAMS =
+  'The new version may not load a stream that has had both deletions and trims, so test it with a restore of that backup. ';
+
 const MIGRATE = 'See docs/migration.md#migrate-to-another-topology';
 
 /** The `diff` rules for changes to the whole topology, such as its namespace, its engine or TLS. */
@@ -160,7 +163,7 @@ function describeEngineChange(to: string, from: string): string | RuleFinding {
     return {
       isIrreversible: true,
       message: `${message}. This cannot be rolled back, because ${from} may not read the new engine's data`,
-      advice: 'Take a backup first. To keep the old version, set it in `engine`',
+      advice: `Take a backup first. ${mayRejectStreams(to, from) ? TEST_STREAMS : ''}To keep the old version, set it in \`engine\``,
     };
   }
   return {
@@ -171,7 +174,14 @@ function describeEngineChange(to: string, from: string): string | RuleFinding {
   };
 }
 
-/** Whether one engine, such as `redis 8.2.1`, is certain to read the data files and the full syncs of another. */
+/** Redis loads no stream node without a live entry from 8.8 on, and a trim can leave such a node before 8.12 (redis#15815). */
+function mayRejectStreams(reader: string, writer: string): boolean {
+  const isRedisSince = (engine: string, since: string) =>
+    engine.startsWith('redis ') && isAtLeast(engine.slice('redis '.length), since);
+  return isRedisSince(reader, '8.8') && !isRedisSince(writer, '8.12');
+}
+
+/** Whether one engine, such as `redis 8.2.1`, can read the data files and the full syncs of another. */
 function readsFilesOf(reader: string, writer: string): boolean {
   const [kind, version = ''] = reader.split(' ');
   const [writerKind, writerVersion = ''] = writer.split(' ');
@@ -308,7 +318,7 @@ const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
         message:
           "The running servers' files can lack the writes that arrived during a full sync. Those writes are lost if such a server restarts and becomes the master",
         advice:
-          'Before you apply, rewrite the files of every server, and wait until `INFO persistence` shows `aof_rewrite_in_progress:0` on each',
+          'Before you apply, rewrite the files of every server, and wait until `INFO persistence` shows `aof_rewrite_in_progress:0`, `aof_rewrite_scheduled:0` and `aof_last_bgrewrite_status:ok` on each',
         commands: Array.from({ length: before.servers }, rewrite),
       };
     },

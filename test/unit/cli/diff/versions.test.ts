@@ -26,7 +26,25 @@ test.each([
   const { findings } = compare({ topology: 'cache', operand: 'cache', before: JSON.parse(earlier), after });
   const finding = findings.find(({ field }) => field.includes('dual-channel'));
   expect(finding?.commands?.length).toBe(servers);
-  if (finding) expect(finding.commands?.[1]).toBe('cdk8s-redis-sentinel cli cache --pod 1 BGREWRITEAOF');
+  if (!finding) return;
+  expect(finding.commands?.[1]).toBe('cdk8s-redis-sentinel cli cache --pod 1 BGREWRITEAOF');
+  // A rewrite that waits for a backup's snapshot, or that has failed, is not in progress either.
+  for (const field of ['aof_rewrite_in_progress:0', 'aof_rewrite_scheduled:0', 'aof_last_bgrewrite_status:ok']) {
+    expect(finding.advice).toContain(field);
+    expect(read('docs/upgrading.md')).toContain(field);
+  }
+});
+
+test.each([
+  ['8.2.13', '8.12.2', true],
+  ['7.4.7', '8.8.0', true],
+  ['8.2.13', '8.6.2', false],
+  ['8.8.0', '8.12.2', true],
+  ['8.8.0', '8.8.6', false],
+  ['8.12.1', '8.14.0', false],
+])('an upgrade of Redis from %s to %s warns about streams that it cannot load: %s', (from, to, isAffected) => {
+  const text = comparisonText(changed(`engine: { redis: ${from} }`, `engine: { redis: ${to} }`));
+  expect(/deletions\s+and\s+trims/.test(text)).toBe(isAffected);
 });
 
 const VULNERABLE = objectsOf('engine: { redis: 8.2.1 }');
