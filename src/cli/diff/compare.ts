@@ -4,7 +4,7 @@ import { asInvoked, type KubectlProps, withTargetFlags } from '../shared/kubectl
 import type { KubeObject, Workload } from '../shared/kubernetes.js';
 import { objectsTogether, topologiesIn } from '../shared/manifest-input.js';
 import type { ManifestFile } from '../shared/manifests.js';
-import { listed, roundedSize } from '../shared/phrases.js';
+import { counted, listed, roundedSize } from '../shared/phrases.js';
 import { CLIENTS } from './clients.js';
 import { AREAS, type DiffFinding, type DiffRule, type DiffSides, type Fact, ifBoth } from './finding.js';
 import { byName, clusterChanges, manifestChanges, type ObjectChanges, volumesOf } from './objects.js';
@@ -98,7 +98,10 @@ const GUARANTEES: readonly DiffRule[] = [
         ? 'No two servers share a node. If there are too few nodes, pods stay Pending'
         : 'Two servers may share a node, so one node failure can stop both',
   ),
-  settingRule('QUORUM', (to, from) => `${to} Sentinels must agree that the master is down, instead of ${from}`),
+  settingRule(
+    'QUORUM',
+    (to, from) => `${counted(Number(to), 'Sentinel')} must agree that the master is down, instead of ${from}`,
+  ),
 ];
 
 /**

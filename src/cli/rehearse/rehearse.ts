@@ -3,7 +3,7 @@ import { parseLog } from '../../contract/log.js';
 import { alignColumns, alignRow } from '../../contract/table.js';
 import type { CheckReport, VerificationEvent } from '../../contract/verification.js';
 import type { KubeObject } from '../shared/kubernetes.js';
-import { inSeconds } from '../shared/phrases.js';
+import { counted, inSeconds } from '../shared/phrases.js';
 import { Rehearsal, type RehearsalOptions } from './rehearsal.js';
 import type { Writer } from './writer.js';
 
@@ -91,7 +91,7 @@ class Scenario {
   async run(keepUntil?: () => Promise<unknown>): Promise<void> {
     this.printHeader();
     this.rehearsal.start();
-    this.emit('started', `${this.rehearsal.pods.length} pods, all at once`);
+    this.emit('started', `${counted(this.rehearsal.pods.length, 'pod')}, all at once`);
     const master = await this.healthy();
     this.showCommands(await this.verify());
     if (keepUntil) {
@@ -109,7 +109,7 @@ class Scenario {
   private printHeader(): void {
     const { topology, servers, sentinels, engine, version, endpoints, notes } = this.rehearsal;
     const own = sentinels[0] === servers[0] ? 'each with a Sentinel' : `${sentinels.length} separate Sentinels`;
-    this.print(`${topology}: ${servers.length} servers, ${own}, on ${engine} ${version}; no Kubernetes`);
+    this.print(`${topology}: ${counted(servers.length, 'server')}, ${own}, on ${engine} ${version}; no Kubernetes`);
     this.print(
       `  addresses ${[...new Set([...servers, ...sentinels])].map((pod) => endpoints.addressOf(pod)).join(' ')}`,
     );
@@ -198,10 +198,9 @@ class Scenario {
     const master = await rehearsal.healthy();
     const count = rehearsal.servers.length - 1;
     const replicas = count === 1 ? '1 replica linked' : `${count} replicas linked`;
-    this.emit(
-      'healthy',
-      `${master} is master; ${replicas}, ${rehearsal.sentinels.length} Sentinels agree, all pods ready`,
-    );
+    const { length } = rehearsal.sentinels;
+    const sentinels = length === 1 ? '1 Sentinel agrees' : `${length} Sentinels agree`;
+    this.emit('healthy', `${master} is master; ${replicas}, ${sentinels}, all pods ready`);
     return master;
   }
 
