@@ -8,6 +8,7 @@
 //   --targets   Profiles, `plain` for plain Sentinel, `waitaof` for plain Sentinel with `appendfsync always` and clients that
 //               send `WAIT` and `WAITAOF`, and `bare` for one server with `appendfsync always`. `stale` is `durable` with
 //               `maxReadStaleness`. `tls` is `durable` with TLS, and works only for `shapes`.
+//               After a profile, `+sidecar` or `+service` sends the clients through that proxy, which needs HAProxy.
 //   --baseline  Adds `durable` from another checkout, and the median ratio of the two within a round. Both checkouts must be
 //               built. If the machine's speed varies, use many short rounds: `0/0 --rounds 60 --seconds 0.2`.
 //   It needs root and `sh tools/prerequisites.sh machines`. With TMPDIR in memory, an fsync takes only the injected time.
@@ -48,8 +49,10 @@ export async function main(args: readonly string[]): Promise<number> {
   const parts = (positionals.length > 0 ? positionals : DEFAULT_PARTS).map(parsePart);
   const targets = new Map<string, Target>();
   try {
-    for (const name of values.targets.split(','))
-      targets.set(name, await (name === 'bare' ? startBareServer(engine) : startTopology('.', name, engine)));
+    for (const target of values.targets.split(',')) {
+      const [name = '', route] = target.split('+');
+      targets.set(target, await (name === 'bare' ? startBareServer(engine) : startTopology('.', name, engine, route)));
+    }
     if (baseline) targets.set(BASELINE, await startTopology(baseline, 'durable', engine));
     // This warms up the JIT compilers.
     const warmUp = positionals.includes('shapes') ? measureShapes : measureSpeed;

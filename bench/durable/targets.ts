@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { REDIS_PORT } from '../../src/contract/ports.js';
+import type { Profile } from '../../src/index.js';
 import { synthesizeWith } from '../../test/support/checkout.js';
 import { freePort } from '../../test/support/free-port.js';
 import { Machines } from '../../test/support/machines/machines.js';
@@ -13,6 +14,7 @@ import { compile } from '../../test/support/machines/programs.js';
 import { withoutAgent } from '../compare/plain.js';
 import { plainSettingsOf } from '../compare/systems.js';
 import type { Destination } from './load.js';
+import { startProxy } from './routes.js';
 
 export interface Delays {
   /** The time that is added to each fsync, in whole milliseconds. */
@@ -64,8 +66,9 @@ const VARIANTS: Readonly<Record<string, object>> = {
 /**
  * Starts a rehearsal with the programs of a built checkout.
  * @param name a profile, or a key of `PLAIN` or `VARIANTS`
+ * @param route see `startProxy`. Without it, clients connect to the master's pod.
  */
-export async function startTopology(checkout: string, name: string, engine: string): Promise<Target> {
+export async function startTopology(checkout: string, name: string, engine: string, route?: string): Promise<Target> {
   const { profile = name, confirmsWrites } = PLAIN[name] ?? {};
   const objects = synthesizeWith(checkout, {
     engine,
@@ -76,11 +79,14 @@ export async function startTopology(checkout: string, name: string, engine: stri
   await machines.start({ faultyDisks: false });
   await rehearsal.healthy();
   const { addressOf, password, tls } = rehearsal.endpoints;
-  const port = REDIS_PORT;
+  const cleanup = new DisposableStack();
+  const props = { profile: profile as Profile };
+  const proxy = route ? await startProxy(route, props, rehearsal, (close) => cleanup.defer(close)) : undefined;
+  const master = async () => ({ host: addressOf(await rehearsal.healthy()), port: REDIS_PORT });
   const links = rehearsal.servers.map((to) => ({ from: rehearsal.servers.filter((pod) => pod !== to), to }));
   let link: { readonly roundTripMs: number; readonly remove?: () => Promise<void> } = { roundTripMs: 0 };
   return {
-    endpoint: async () => ({ host: addressOf(await rehearsal.healthy()), port, password, tls, confirmsWrites }),
+    endpoint: async () => ({ ...(proxy ?? (await master())), password, tls, confirmsWrites }),
     delay: async ({ fsyncMs, roundTripMs }) => {
       for (const pod of rehearsal.servers) machines.configure(pod, { fsyncDelayMs: fsyncMs });
       if (roundTripMs === link.roundTripMs) return;
@@ -89,6 +95,7 @@ export async function startTopology(checkout: string, name: string, engine: stri
       link = { roundTripMs, remove };
     },
     close: async () => {
+      cleanup.dispose();
       await rehearsal.close();
       await machines.close();
     },

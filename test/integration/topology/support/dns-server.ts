@@ -10,15 +10,18 @@ const TYPE_A = 1;
 const NO_ERROR = 0x8180;
 const TTL_S = 30;
 
+/** Registers a function that frees a resource. The default is to do so when the test finishes. */
+export type Defer = (close: () => void) => void;
+
 /** A minimal DNS server for A records. It stands in for the cluster's DNS. */
 export class DnsServer {
-  /** Listens on port 5353 of `host` until the test finishes. The names in `addresses` end with a dot. */
-  static async serve(host: string, addresses: Readonly<Record<string, string>>): Promise<DnsServer> {
+  /** Listens on port 5353 of `host`. The names in `addresses` end with a dot. */
+  static async serve(host: string, addresses: Readonly<Record<string, string>>, defer: Defer = onTestFinished): Promise<DnsServer> {
     const socket = createSocket('udp4');
     socket.on('message', (question, { port, address }) => socket.send(answer(question, addresses), port, address));
     socket.bind(PORT, host);
     await once(socket, 'listening');
-    onTestFinished(() => void socket.close());
+    defer(() => void socket.close());
     return new DnsServer(`${host}:${PORT}`);
   }
 

@@ -1,15 +1,16 @@
+import assert from 'node:assert';
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished } from 'vitest';
+import { onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import { Connection } from '../../../../src/redis/connection.js';
 import type { Outcome } from '../../../../src/redis/outcome.js';
 import { own } from '../../../support/own-processes.js';
 import type { PlainObject } from '../../../unit/constructs/synth.js';
-import { DnsServer } from './dns-server.js';
+import { type Defer, DnsServer } from './dns-server.js';
 import { withTargetPorts } from './service-ports.js';
 
 const CONFIG = 'haproxy.cfg';
@@ -36,10 +37,9 @@ export class RehearsedProxy {
   ) {
     const { data } = (objects as PlainObject[]).find(({ kind, data }) => kind === 'ConfigMap' && CONFIG in data);
     const config = withTargetPorts(data[CONFIG], objects);
-    expect(config).toContain(CLUSTER_DNS);
+    assert(config.includes(CLUSTER_DNS));
     writeFileSync(this.file, config.replace(CLUSTER_DNS, `nameserver cluster ${names.address}`));
     writeFileSync(join(this.folder, 'follow.lua'), data['follow.lua']);
-    onTestFinished(() => this.close());
   }
 
   /**
@@ -50,6 +50,7 @@ export class RehearsedProxy {
     objects: readonly KubeObject[],
     { endpoints, servers }: Rehearsal,
     known = true,
+    defer: Defer = onTestFinished,
   ): Promise<RehearsedProxy> {
     const [first = ''] = servers;
     const address = endpoints.addressOf(first).replace(/\d+$/, '250');
@@ -57,8 +58,10 @@ export class RehearsedProxy {
       (server) => [`${server}.cache.svc.cluster.local.`, endpoints.addressOf(server)] as const,
     );
     const hosts = Object.fromEntries(addresses.map(([name], ordinal) => [`SERVER_${ordinal}`, name]));
-    const names = await DnsServer.serve(address, known ? Object.fromEntries(addresses) : {});
-    return new RehearsedProxy(objects, hosts, names, address);
+    const names = await DnsServer.serve(address, known ? Object.fromEntries(addresses) : {}, defer);
+    const proxy = new RehearsedProxy(objects, hosts, names, address);
+    defer(() => proxy.close());
+    return proxy;
   }
 
   /** Validates the configuration with `haproxy -c`, and returns the output. */

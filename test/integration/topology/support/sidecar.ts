@@ -10,7 +10,7 @@ import type { RedisSentinelProps } from '../../../../src/index.js';
 import { Connection } from '../../../../src/redis/connection.js';
 import { own } from '../../../support/own-processes.js';
 import type { PlainObject } from '../../../unit/constructs/synth.js';
-import { DnsServer } from './dns-server.js';
+import { type Defer, DnsServer } from './dns-server.js';
 import { HAPROXY_PATH } from './proxy.js';
 import { objectsOf } from './rehearsed.js';
 import { withTargetPorts } from './service-ports.js';
@@ -50,7 +50,6 @@ export class RehearsedSidecar {
     for (const [file, text] of Object.entries<string>(data)) {
       writeFileSync(join(this.folder, 'proxy', file), change(withTargetPorts(text, objects)));
     }
-    onTestFinished(() => this.close());
   }
 
   /** Creates the proxy without starting it. */
@@ -58,10 +57,11 @@ export class RehearsedSidecar {
     props: RedisSentinelProps,
     { endpoints, servers }: Rehearsal,
     { host = 251, verified }: SidecarChanges = {},
+    defer: Defer = onTestFinished,
   ): Promise<RehearsedSidecar> {
     const address = endpoints.addressOf(servers[0] ?? '').replace(/\d+$/, String(host));
     const hosts = servers.map((server) => [`${server}.caches.svc.cluster.local.`, endpoints.addressOf(server)]);
-    const names = await DnsServer.serve(address, Object.fromEntries(hosts));
+    const names = await DnsServer.serve(address, Object.fromEntries(hosts), defer);
     const objects = objectsOf({ ...props, access: { ...props.access, sidecar: true } });
     const sidecar = new RehearsedSidecar(objects, address, (text) => {
       // Give each proxy its own address and DNS server. Otherwise they would share 127.0.0.1 and query the machine's
@@ -76,6 +76,7 @@ export class RehearsedSidecar {
         return `verifyhost ${name} sni str(${name})`;
       });
     });
+    defer(() => sidecar.close());
     if (endpoints.tls) {
       mkdirSync(join(sidecar.folder, 'tls'));
       writeFileSync(join(sidecar.folder, 'tls', 'ca.crt'), String(endpoints.tls.ca));
