@@ -39,14 +39,15 @@ export function withEngineTable(page: string, results: EngineResults): string {
 
 /** Returns the page with a table of the known bugs, and of the release lines in which the test has found each. */
 export function withBugTable(page: string, results: EngineResults): string {
-  const rows = Object.entries<KnownBug>(KNOWN_BUGS).map(([bug, { change, effect, denied }]) => {
+  const rows = Object.entries<KnownBug>(KNOWN_BUGS).map(([bug, { change, effect, denied, isPartlyDenied }]) => {
     const hasBug = (prefix: string) =>
       Object.entries(results).some(([name, { bugs }]) => name.startsWith(prefix) && bugs?.includes(bug as BugName));
     const found = RELEASE_LINES.flatMap(([kind, title, lines]) => {
       const affected = lines.filter((line) => hasBug(`${kind} ${line}.`));
       return affected.length > 0 ? `${title} ${affected.join(', ')}` : [];
     });
-    return [change, effect, found.join('; ') || 'no recorded run', denied ? '[yes](#denied-commands)' : 'no'];
+    const prevented = denied ? `[${isPartlyDenied ? 'partly' : 'yes'}](#denied-commands)` : 'no';
+    return [change, effect, found.join('; ') || 'no recorded run', prevented];
   });
   return withTable(page, ['Change', 'Effect after a failover or a restart', 'Found in', 'Prevented'], rows);
 }

@@ -6,6 +6,8 @@ export interface KnownBug {
   readonly effect: string;
   /** The commands that applications may not send on the affected versions, because data would be lost. */
   readonly denied?: readonly string[];
+  /** Whether an option of another command, which no ACL rule can deny, has the same effect. @default false */
+  readonly isPartlyDenied?: boolean;
   matches(divergence: Divergence): boolean;
 }
 
@@ -43,6 +45,7 @@ export const KNOWN_BUGS = {
     change: 'A trim that leaves only deleted entries in a node of a stream',
     effect: 'No server can load the next rewritten file or full sync',
     denied: ['xdel', 'xdelex', 'xackdel'],
+    isPartlyDenied: true,
     matches: inFiles(/^X(TRIM|ADD) .*(MINID|MAXLEN)/, /^all data$/),
   },
   'option-as-key': {
