@@ -9,7 +9,7 @@ import { Engine, Profile } from '../../../src/index.js';
 import { acknowledged, masterTerms } from '../../integration/topology/support/master-terms.js';
 import { rehearsed } from '../../integration/topology/support/rehearsed.js';
 import { hasEngine } from '../../support/agent/engine.js';
-import { auditAfterTest } from '../../support/audit/rehearsal.js';
+import { assertEqualCopies } from '../../support/audit/rehearsal.js';
 import { isLong } from '../../support/long.js';
 import { canRunMachines, Machines } from '../../support/machines/machines.js';
 
@@ -143,7 +143,7 @@ export async function recovered({ rehearsal, writer }: Trial) {
   await rehearsal.healthy();
   await acknowledged(rehearsal, writer, 20);
   const report = await writer.report();
-  await auditAfterTest(rehearsal);
+  await assertEqualCopies(rehearsal);
   return { ...report, masters: masterTerms(writer.acks) };
 }
 
