@@ -20,7 +20,10 @@ export async function startProxy(
   const [proxy, port] =
     route === 'sidecar'
       ? [await RehearsedSidecar.of(props, rehearsal, {}, defer), REDIS_PORT]
-      : [await RehearsedProxy.of(objectsOf({ ...props, access: { master: true } }), rehearsal, true, defer), MASTER_PROXY_PORT];
+      : [
+          await RehearsedProxy.of(objectsOf({ ...props, access: { master: true } }), rehearsal, true, defer),
+          MASTER_PROXY_PORT,
+        ];
   proxy.start();
   const address = { host: proxy.address, port };
   const { password } = rehearsal.endpoints;

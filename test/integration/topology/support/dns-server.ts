@@ -16,7 +16,11 @@ export type Defer = (close: () => void) => void;
 /** A minimal DNS server for A records. It stands in for the cluster's DNS. */
 export class DnsServer {
   /** Listens on port 5353 of `host`. The names in `addresses` end with a dot. */
-  static async serve(host: string, addresses: Readonly<Record<string, string>>, defer: Defer = onTestFinished): Promise<DnsServer> {
+  static async serve(
+    host: string,
+    addresses: Readonly<Record<string, string>>,
+    defer: Defer = onTestFinished,
+  ): Promise<DnsServer> {
     const socket = createSocket('udp4');
     socket.on('message', (question, { port, address }) => socket.send(answer(question, addresses), port, address));
     socket.bind(PORT, host);
