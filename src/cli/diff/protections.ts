@@ -6,7 +6,7 @@ import { matches } from '../../constructs/auth/control-names.js';
 import { Schedule } from '../../constructs/kube/schedule.js';
 import { TLS_CLIENTS } from '../../constructs/tls/tls.js';
 import { isExposed } from '../../constructs/topology/props/plain-text.js';
-import { UNSAFE_COMMANDS } from '../../contract/engine/unsafe-commands.js';
+import { FIELD_TTL_COMMANDS, UNSAFE_COMMANDS } from '../../contract/engine/unsafe-commands.js';
 import { topologyOf } from '../../contract/names.js';
 import type { UserEntry } from '../../contract/users.js';
 import { containersOf, podSpecsIn, variableOf } from '../shared/kubernetes.js';
@@ -112,12 +112,13 @@ function encryption(topology: TopologyManifest): Strengths {
 
 function authentication(topology: TopologyManifest): Strengths {
   const password = topology.setting('PASSWORD_FILE');
+  const denied = [...UNSAFE_COMMANDS, ...Object.keys(FIELD_TTL_COMMANDS)].filter((name) => isDenied(topology, name));
   return {
     'the servers require no password': password !== 'none',
     'the Sentinels require no password': (topology.setting('SENTINEL_PASSWORD_FILE') ?? password) !== 'none',
     'the manifests contain the password': !inventoryOf(topology.objects).some((name) => name.startsWith('Secret ')),
     'the default user can log in again': isDefaultDisabled(topology),
-    ...Object.assign({}, ...(userListOf(topology)?.users ?? []).map(permissions)),
+    ...Object.assign({}, ...(userListOf(topology)?.users ?? []).map((user) => permissions(user, denied))),
   };
 }
 
@@ -127,7 +128,13 @@ const ADMINISTRATIVE = [
   ...['monitor', 'psync', 'sync', 'replicaof', 'slaveof', 'failover', 'shutdown'],
 ];
 
-function permissions({ name, rules }: UserEntry): Strengths {
+/** Whether a user gets this command only if its own rules name it. */
+function isDenied(topology: TopologyManifest, command: string): boolean {
+  return topology.configuration('users.acl').join(' ').split(' ').includes(`-${command}`);
+}
+
+/** @param denied the commands that can lose data on the topology's engine */
+function permissions({ name, rules }: UserEntry, denied: readonly string[]): Strengths {
   const words = rules.split(' ');
   // No pattern can contain the character 0x01, so only a pattern without a prefix matches it.
   const reachesAll = (sign: RegExp) => words.some((word) => sign.test(word) && matches(word.replace(sign, ''), '\x01'));
@@ -135,8 +142,15 @@ function permissions({ name, rules }: UserEntry): Strengths {
     const names = [command, command.replace(/\|.*/, ''), '@all', '@admin', '@dangerous', '@slow'];
     return words.findLast((word) => /^[+-]/.test(word) && names.includes(word.slice(1)))?.startsWith('+');
   };
+  const readsAll = reachesAll(/^(%RW?)?~/);
+  const grants = denied.map((command) => [
+    `the user ${name} may send ${command.toUpperCase()}, which can lose data`,
+    !words.includes(`+${command}`),
+  ]);
   return {
-    [`the user ${name} can read all keys`]: !reachesAll(/^(%RW?)?~/),
+    ...Object.fromEntries(grants),
+    [`the user ${name} can read all keys`]: !readsAll,
+    [`the user ${name} can list all keys`]: readsAll ? undefined : !/\+(keys|scan|randomkey)( |$)/.test(rules),
     [`the user ${name} can change all keys`]: !reachesAll(/^(%R?W)?~/) && !/\+(flushall|flushdb|swapdb)\b/.test(rules),
     [`the user ${name} can use all channels`]: !reachesAll(/^&/),
     [`the user ${name} gets administrative commands`]: -ADMINISTRATIVE.filter(isAllowed).length,
@@ -147,10 +161,9 @@ function persistence(topology: TopologyManifest): Strengths {
   const servers = topology.workload('server');
   const hasLog = topology.directive('appendonly') === 'yes';
   const replicas = Number(topology.setting('MIN_REPLICAS'));
-  const rules = topology.configuration('users.acl').join(' ').split(' ');
   const denials = [...UNSAFE_COMMANDS, 'hexpire'].map((command) => [
     `applications may send ${command.toUpperCase()}, which can lose data on ${engineOf(topology) ?? 'this engine'}`,
-    rules.includes(`-${command}`),
+    isDenied(topology, command),
   ]);
   return {
     'the servers have no volumes': claimsOf(servers).size > 0,

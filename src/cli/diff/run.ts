@@ -49,7 +49,7 @@ async function comparisons(
   if (first !== undefined && second !== undefined) {
     const after = sideOf(second);
     const [name] = after.size === 1 ? after.keys() : [];
-    return compared(withKeysOf(after, sideOf(first, name)), after, () => second);
+    return compared(withKeysOf(after, sideOf(first, name)), after, operandIn(after, second));
   }
   const folder = first === undefined ? '' : isFolder(first) ? belowCharts(first) : undefined;
   if (folder !== undefined) {
@@ -65,9 +65,9 @@ async function comparisons(
   const side = sideOf(operand);
   const file = pathOf(operand);
   const after = new Map([...side].map(([name, objects]) => [idOf({ file, name }), objects]));
-  if (cluster) return live(after, () => operand, cluster, signal);
+  if (cluster) return live(after, operandIn(after, operand), cluster, signal);
   const before = withKeysOf(after, readWritten(after.size === 1 ? [...after.keys()] : undefined));
-  return compared(new Map([...before].filter(([id]) => after.has(id))), after, () => operand);
+  return compared(new Map([...before].filter(([id]) => after.has(id))), after, operandIn(after, operand));
 }
 
 /**
@@ -85,6 +85,11 @@ function withKeysOf(other: DiffSide, side: DiffSide): DiffSide {
   };
   const renamed = new Map([...side].map(([key, objects]) => [keyOf(key, objects), objects]));
   return renamed.size === side.size ? renamed : side;
+}
+
+/** Returns a function that gives the argument which selects one topology of `side`. */
+function operandIn(side: DiffSide, operand: string): (id: string) => string {
+  return (id) => (side.size > 1 ? id : operand);
 }
 
 function compared(before: DiffSide, after: DiffSide, operand: (id: string) => string): Comparison[] {

@@ -42,6 +42,15 @@ it.each(Object.entries(EDITS))('%s is compared with its previous output', (file,
   expect(stdout.replace(/\s+/g, ' ')).toMatch(what);
 });
 
+test('a suggested command names its topology if the folder has several', () => {
+  const files = (size: string) =>
+    Object.fromEntries(['a', 'b'].map((name) => [`charts/${name}.yaml`, `persistence: { size: ${size} }`]));
+  const [before, after] = [folderWith(files('8Gi')), folderWith(files('9Gi'))];
+  for (const cwd of [before, after]) expect(run(['synth'], { cwd }).status).toBe(0);
+  const { stdout } = run(['diff', join(before, 'dist'), 'dist'], { cwd: after });
+  expect(stdout.match(/(?<=cdk8s-redis-sentinel resize )\S+/g)).toEqual(['a', 'b']);
+});
+
 test('a TypeScript chart is compared by its manifests', () => {
   expect(run(['diff', 'charts/application.ts']).stderr).toContain('pass the folder of its manifests');
   expect(run(['diff', 'dist/application'])).toEqual({ status: 0, stdout: 'application: no change\n', stderr: '' });

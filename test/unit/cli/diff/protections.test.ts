@@ -52,6 +52,10 @@ test.each([
   [from('10.2.0.0/16'), from('10.0.0.0/8, except: [10.1.0.0/16]'), 'more traffic'],
   [egress('port: 150'), egress('port: 100, endPort: 200'), 'more traffic'],
   [balancer('10.1.0.0/16', 'none'), balancer('10.0.0.0/8', 'none'), 'the Service cache-master'],
+  [user('commands: ["+get"]'), user('commands: ["+get", "+vadd"]'), 'the user a may send VADD'],
+  [user('commands: ["+get"]'), user('commands: ["+get", "+hsetex"]'), 'the user a may send HSETEX'],
+  [user('keys: ["a:*"]'), user('keys: ["a:*"], commands: ["+get", "+keys"]'), 'the user a can list all keys'],
+  [user('keys: ["a:*"]'), user('keys: ["a:*"], commands: ["+get", "+scan"]'), 'the user a can list all keys'],
   ['', 'allowUnsafeCommands: [vadd]', 'may send VADD'],
   ['', 'allowHashFieldTtls: true', 'may send HEXPIRE'],
   ['', ASYNC, 'can lose acknowledged writes'],
@@ -79,6 +83,7 @@ test.each([
   [`${ASYNC}servers: 5`, ASYNC],
   [ASYNC, `${ASYNC}servers: 5\nwriteSafety: { minReplicasToWrite: 1 }`],
   [user(''), user('commands: ["+@all", "-@admin", "+acl|whoami"]')],
+  [`engine: valkey\n${user('commands: ["+get"]')}`, `engine: valkey\n${user('commands: ["+get", "+hexpire"]')}`],
 ])('%j to %j weakens nothing', (before, after) => {
   expect(weakenings(before, after)).toBe('');
 });
