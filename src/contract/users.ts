@@ -50,7 +50,12 @@ export function randomPassword(length: number): string {
 export function userSecretName(topology: string, user: string): string {
   const isLabel = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(user);
   const suffix = isLabel ? user : `${user.toLowerCase().replaceAll(/[^a-z0-9]/g, '')}.${sha256(user).slice(0, 10)}`;
-  return `${topology}.user.${suffix}`;
+  return userSecretPrefix(topology) + suffix;
+}
+
+/** Returns the start of the names of all users' Secrets. */
+export function userSecretPrefix(topology: string): string {
+  return `${topology}.user.`;
 }
 
 export function isUserSecret(topology: string, secret: string): boolean {

@@ -1,7 +1,7 @@
 import { ApiObject, type ApiObjectMetadataDefinition, resolve } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
 import { clientLabels, OWNER_KEY } from '../../contract/names.js';
-import { userSecretName } from '../../contract/users.js';
+import { userSecretName, userSecretPrefix } from '../../contract/users.js';
 import type { PartProps } from '../kube/objects.js';
 import type { EnvVar } from '../kube/pod.js';
 import { type NameOrResource, nameOf } from '../kube/reference.js';
@@ -252,9 +252,19 @@ export class ClientAccess {
   private bindSecret(container: BindableContainer, options: BindOptions, secret: ClientSecret): EnvVar[] {
     const copy = secret.holds === 'ca' ? options.caSecret : options.secret;
     const name = nameOf(copy) ?? secret.name;
+    if (secret.holds === 'password') this.checkOwner(name, options);
     container.mount(secret.directory, this.volume(name, secret), { readOnly: true });
     if (!options.passwordInEnvironment || secret.holds !== 'password') return [];
     return [{ name: secret.variable.replace(/_FILE$/, ''), valueFrom: { secretKeyRef: { name, key: secret.key } } }];
+  }
+
+  /** Refuses the Secret of another user, which lacks this user's password. */
+  private checkOwner(secret: string, options: BindOptions): void {
+    const { topology } = this.facts;
+    const user = userOf(this.facts, options.user);
+    const own = user && userSecretName(topology, user.name);
+    if (!own || secret === own || !secret.startsWith(userSecretPrefix(topology))) return;
+    throw new Error(`The 'secret' for 'bind' is wrong, because '${secret}' belongs to another user. Pass '${own}'.`);
   }
 
   private volume(name: string, { key, volume, file }: ClientSecret): PlainVolume {

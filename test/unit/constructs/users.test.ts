@@ -183,6 +183,16 @@ describe("a user's own Secret", () => {
     expect(secretsOfWorker('data', { ...options, secret: 'copy' }).sort()).toEqual(['copy/ca.crt', 'copy/data']);
   });
 
+  it.each([
+    ['data', 'cache.user.shop'],
+    ['caches', 'cache.user.shop'],
+    ['data', 'cache.user.date'],
+  ])("cannot be replaced in the namespace %s by another user's Secret %s", (namespace, secret) => {
+    expect(() => secretsOfWorker(namespace, { secret })).toThrow(
+      `'${secret}' belongs to another user. Pass 'cache.user.data'`,
+    );
+  });
+
   it('holds back the pods in the same namespace until it exists', () => {
     expect(secretsOfWorker('caches', {})).toContain('cache.user.data/cdk8s-redis-sentinel.owner');
   });
