@@ -34,13 +34,12 @@ export function readTopologyText(path: string, max = MAX_BYTES): string {
     throw new Error(`this is a folder. Pass the files in it: ${path.replace(/\/+$/, '')}/*.yaml`);
   if (!stats.isFile()) throw new Error('this is not a regular file');
   if (stats.size > max) {
-    throw new Error(`${kindOf(max)} must be at most ${max / 1024} KiB, got ${Math.ceil(stats.size / 1024)} KiB`);
+    const limit = `must be at most ${max / 1024} KiB, got ${Math.ceil(stats.size / 1024)} KiB`;
+    throw new Error(
+      max === MAX_BYTES ? `a topology file ${limit}. This command does not accept manifests` : `the file ${limit}`,
+    );
   }
   return decoded(readBytes(path));
-}
-
-function kindOf(max: number): string {
-  return max === MAX_BYTES ? 'a topology file' : 'the file';
 }
 
 function decoded(bytes: Buffer): string {

@@ -137,7 +137,7 @@ export const rehearseCommand = new Subcommand('rehearse', {
   summary: 'Runs a topology on this machine, without Kubernetes, and verifies it',
   usage: '[FILE] [--keep]',
   notes: [
-    `FILE is ${DEVELOPMENT} by default. You can also pass the name of a topology in charts/. The command runs the containers as local processes, verifies the topology, kills the master, deletes its pod, and counts lost writes. Needs Linux and redis-server or valkey-server.`,
+    `FILE is ${DEVELOPMENT} by default. You can also pass the name of a topology in charts/. The command runs the containers as local processes, runs the verification Job if there is one, kills the master, deletes its pod, and counts lost writes. Needs Linux and redis-server or valkey-server.`,
   ],
   examples: [{ command: 'rehearse charts/production.yaml', meaning: 'measure the failover time and the lost writes' }],
 })

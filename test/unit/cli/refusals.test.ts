@@ -38,7 +38,7 @@ test.each<[string, Record<string, string | Buffer>, RegExp]>([
   [
     'a huge file',
     { 'charts/two.yaml': `# ${'x'.repeat(70_000)}\n` },
-    /^charts\/two\.yaml: a topology file must be at most 64 KiB, got 69 KiB\n$/,
+    /^charts\/two\.yaml: a topology file must be at most 64 KiB, got 69 KiB\. This command does not accept manifests\n$/,
   ],
   ['a folder named like a topology file', { 'charts/two.yaml/x': '' }, /^charts\/two\.yaml: this is a folder/],
   [

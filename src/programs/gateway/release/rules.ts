@@ -1,4 +1,4 @@
-// Every way in which a reply may leave the relay. docs/relay.md explains them, and lists what they assume of the engine.
+// Every way in which a server's reply may leave the relay. docs/relay.md explains them, and what they assume of the engine.
 //
 // Invariant: a client never gets an acknowledgement or a value that a failover or a power cut can undo.
 // Each rule returns `hold` unless all of its evidence is present. No rule reads a clock or does I/O.
