@@ -49,6 +49,8 @@ export async function readFiles(files: ServerFiles, options: ReadOptions): Promi
     const path = join(folder, 'socket');
     // As a replica, the server deletes no expired key. The agents start servers in the same way.
     const directives = ['port 0', `unixsocket ${path}`, 'appendonly yes', 'save ""', 'replicaof 127.0.0.1 1'];
+    // The process of a rewrite would outlive the server, and write to the folder.
+    directives.push('auto-aof-rewrite-percentage 0');
     const needed = files.configuration.match(NEEDED_DIRECTIVES) ?? [];
     await writeFile(join(folder, 'redis.conf'), [...directives, 'logfile log', ...needed, ''].join('\n'));
     // The name selects the mode, and Debian's executable is named after its file checker.
