@@ -16,9 +16,9 @@ import { FOREIGN_KEY, Generator, LIBRARY, MEMBERS, MISSING_KEY, SHORT_TTL_MS, ty
 export interface Divergence {
   /**
    * `replica` if a replica differed just after the last of `calls`, and `replies` if that call got two replies.
-   * `files` if a restart would change the data.
+   * `process` if that call has crashed a server, and `files` if a restart would change the data.
    */
-  readonly copy: 'replica' | 'files' | 'replies';
+  readonly copy: 'replica' | 'files' | 'replies' | 'process';
   /** The calls since the data was last reset, without the first values. */
   readonly calls: readonly (readonly string[])[];
   /** The item that differs, as `readContents` names it. */
@@ -67,8 +67,7 @@ export class Exploration {
     const [master, spare] = await Promise.all([bareServer(program, ...CONFIGURATION), bareServer(program)]);
     const replica = await bareServer(program, ...CONFIGURATION, '--replicaof', `127.0.0.1 ${master.port}`);
     await untilInfo(replica, 'master_link_status:up');
-    const [writer, ofMaster, ofReplica] = [master, master, replica].map(({ endpoint }) => new BinaryClient(endpoint));
-    const clients = { writer, ofMaster, ofReplica } as Exploration['clients'];
+    const clients = clientsOf(master, replica);
     onTestFinished(() => {
       for (const client of Object.values(clients)) client.close();
     });
@@ -110,7 +109,11 @@ export class Exploration {
     const surroundings = { ...(await this.reset(group)), hasShortTtls };
     for (let call = 0; call < CALLS_PER_ROUND && planned.length > 0; call++) {
       const [command] = random.chance(0.05) ? [random.pick(generic)] : planned.splice(random.below(planned.length), 1);
-      await this.call(command as WriteCommand, surroundings, random);
+      try {
+        await this.call(command as WriteCommand, surroundings, random);
+      } catch (error) {
+        return this.reportCrash(error as Error);
+      }
       if (call % DELETE_INTERVAL === 0) await this.clients.writer.ask('DEL', MISSING_KEY);
       // Otherwise, the rest of the round would find no data.
       if (this.contents.size <= 2) await this.fill(group);
@@ -199,6 +202,18 @@ export class Exploration {
     this.clients.writer = new BinaryClient(this.servers.master.endpoint);
   }
 
+  /** Restarts the servers if one has closed its connection. Throws any other error again. */
+  private async reportCrash(error: Error): Promise<void> {
+    if (!/closed/.test(error.message)) throw error;
+    this.divergences.push({ copy: 'process', calls: [...this.calls], item: 'crash', description: error.message });
+    const { master, replica } = this.servers;
+    for (const client of Object.values(this.clients)) client.close();
+    for (const server of [master, replica]) await server.end();
+    for (const server of [master, replica]) await server.start();
+    await untilInfo(replica, 'master_link_status:up');
+    Object.assign(this.clients, clientsOf(master, replica));
+  }
+
   /** Replicates the master's value of a key, so that the round can continue with equal servers. */
   private async resend(databaseAndKey: string): Promise<void> {
     const { ofMaster } = this.clients;
@@ -227,6 +242,11 @@ export class Exploration {
     for (const { copy, item, description } of differences)
       this.divergences.push({ copy: 'files', calls: this.calls, item, description: `${copy}: ${description}` });
   }
+}
+
+function clientsOf(master: PlainServer, replica: PlainServer) {
+  const open = ({ endpoint }: PlainServer) => new BinaryClient(endpoint);
+  return { writer: open(master), ofMaster: open(master), ofReplica: open(replica) };
 }
 
 async function rewrite(server: PlainServer): Promise<void> {

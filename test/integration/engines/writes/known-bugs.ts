@@ -21,6 +21,9 @@ const after =
 const inFiles = (call: RegExp, item: RegExp) => (found: Divergence) =>
   found.copy === 'files' && item.test(found.item) && found.calls.some((words) => call.test(words.join(' ')));
 
+const OPTION_AS_KEY = /^HSETEX f?[nx]x /i;
+const LEX_RANGE = /^ZREMRANGEBYLEX /;
+
 /** The changes that some versions do not replicate or reload. Any other difference fails the test. */
 export const KNOWN_BUGS = {
   'vector-update': {
@@ -41,6 +44,12 @@ export const KNOWN_BUGS = {
     denied: ['hexpire', 'hpexpire', 'hsetex', 'hgetex'],
     matches: inFiles(/^H(PEXPIRE|SETEX|GETEX) /, / field /),
   },
+  'repeated-field': {
+    change: '`HSETEX` with a new field twice, the second time with a long value',
+    effect: 'The server crashes at once',
+    denied: ['hsetex'],
+    matches: (found) => found.copy === 'process' && /^HSETEX /.test(lastCall(found)),
+  },
   'empty-node': {
     change: 'A trim that leaves only deleted entries in a node of a stream',
     effect: 'No server can load the next rewritten file or full sync',
@@ -50,13 +59,14 @@ export const KNOWN_BUGS = {
   },
   'option-as-key': {
     change: '`HSETEX` on a key that is named `nx`, `xx`, `fnx` or `fxx`',
-    effect: 'The replicas reject it, which is [reported and repaired](runbooks.md#redissentinelcommandrejected)',
-    matches: after(/^HSETEX f?[nx]x /),
+    effect:
+      "The replicas reject it, which is [reported and repaired](runbooks.md#redissentinelcommandrejected). The master's file can be unloadable until its next rewrite",
+    matches: (found) => after(OPTION_AS_KEY)(found) || inFiles(OPTION_AS_KEY, /^all data$/)(found),
   },
   'repeated-option': {
-    change: '`MSETEX` with a repeated `EX` or `PX`',
-    effect: 'The same',
-    matches: after(/^MSETEX .* ([EP]X) \S+ \1 /),
+    change: '`MSETEX` or `HSETEX` with a repeated option for the TTL',
+    effect: 'The replicas reject it too',
+    matches: after(/^[MH]SETEX .* ([EP]X(?:AT)?) \S+ \1 /),
   },
   bitfield: {
     change: '`BITFIELD … OVERFLOW FAIL`, if every operation fails',
@@ -93,6 +103,11 @@ export const KNOWN_BUGS = {
     change: '`SORT … BY … ALPHA STORE`, if weights are equal or missing',
     effect: 'The stored list has another order, or other elements with `LIMIT`',
     matches: after(/^SORT .* BY .* ALPHA .*STORE /),
+  },
+  'lex-range': {
+    change: "`ZREMRANGEBYLEX` on members with different scores, for which the engines' manuals promise no result",
+    effect: 'Other members are removed',
+    matches: (found) => after(LEX_RANGE)(found) || inFiles(LEX_RANGE, /sorted-set/)(found),
   },
   'two-replies': {
     change: '`SET … GET` with a malformed digest for `IFDEQ` or `IFDNE`',
