@@ -859,12 +859,12 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-edb7a43b
-      ConfigMap/application-agent-3e73ce18
-      ConfigMap/application-agent-932740ce
+      ConfigMap/application-agent-9dfa4dd4
+      ConfigMap/application-agent-1360e6de
+      ConfigMap/application-agent-949808e8
       ConfigMap/application-auth-41ac2418
       ConfigMap/application-config-c9c19e82
-      ConfigMap/application-gateway-ec123652
+      ConfigMap/application-gateway-66a554d3
       ConfigMap/application-internal-auth-41ac2418
       Job.batch/application-auth-253e433b
       Job.batch/application-internal-auth-912d1b21
@@ -979,7 +979,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: application-ea97a2c6
+        cdk8s-redis-sentinel/revision: application-f0ab1f86
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: application
@@ -1349,13 +1349,13 @@ spec:
               - configMap:
                   name: application-config-c9c19e82
               - configMap:
-                  name: application-agent-edb7a43b
+                  name: application-agent-9dfa4dd4
               - configMap:
-                  name: application-agent-3e73ce18
+                  name: application-agent-1360e6de
               - configMap:
-                  name: application-agent-932740ce
+                  name: application-agent-949808e8
               - configMap:
-                  name: application-gateway-ec123652
+                  name: application-gateway-66a554d3
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -889,18 +889,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-edb7a43b
-      ConfigMap/secure-agent-3e73ce18
-      ConfigMap/secure-agent-932740ce
+      ConfigMap/secure-agent-9dfa4dd4
+      ConfigMap/secure-agent-1360e6de
+      ConfigMap/secure-agent-949808e8
       ConfigMap/secure-config-c5afb7c5
-      ConfigMap/secure-gateway-ec123652
+      ConfigMap/secure-gateway-66a554d3
       ConfigMap/secure-internal-auth-41ac2418
       ConfigMap/secure-user-secrets-41ac2418
       ConfigMap/secure-verify-9d226176
       ConfigMap/secure-verify-46b93213
       Job.batch/secure-internal-auth-42cb3861
       Job.batch/secure-user-secrets-850d458d
-      Job.batch/secure-verify-957e5f5a
+      Job.batch/secure-verify-b018c527
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1021,7 +1021,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: secure-a8fad8dd
+        cdk8s-redis-sentinel/revision: secure-06ffd537
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: secure
@@ -1459,13 +1459,13 @@ spec:
               - configMap:
                   name: secure-config-c5afb7c5
               - configMap:
-                  name: secure-agent-edb7a43b
+                  name: secure-agent-9dfa4dd4
               - configMap:
-                  name: secure-agent-3e73ce18
+                  name: secure-agent-1360e6de
               - configMap:
-                  name: secure-agent-932740ce
+                  name: secure-agent-949808e8
               - configMap:
-                  name: secure-gateway-ec123652
+                  name: secure-gateway-66a554d3
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1811,7 +1811,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-957e5f5a
+  name: secure-verify-b018c527
 spec:
   activeDeadlineSeconds: 1380
   backoffLimit: 0
@@ -1824,7 +1824,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-a8fad8dd
+        cdk8s-redis-sentinel/verifies: secure-06ffd537
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

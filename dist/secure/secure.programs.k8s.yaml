@@ -12,130 +12,130 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-agent-edb7a43b
+  name: secure-agent-9dfa4dd4
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 6d3fb878, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 3231280f, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 3 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var $u=require("node:fs");var Ws=require("node:fs"),hu=require("node:path");var Uu={proposed:[]};function _(t){return Math.floor(t/2)+1}function Me(t,e){return t.filter(n=>n<e).length>=_(e)}function _n(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    "use strict";var $p=require("node:fs");var Ws=require("node:fs"),hp=require("node:path");var Up={proposed:[]};function _(t){return Math.floor(t/2)+1}function Me(t,e){return t.filter(n=>n<e).length>=_(e)}function _n(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
-    return{settled:n,proposed:r}}function Mr(t){let{settled:e,proposed:n}=_n(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var dR=1e3,j=1500,ye=5e3,kr=1e3;function D(t,e,n){let r=[];for(let[u,p]of t.sentinels){let f=u===n?void 0:N(p,e);f&&r.push(f)}let s=Math.max(-1,...r.map(u=>u.epoch)),o=r.filter(u=>u.epoch===s),
-    i=o.filter(u=>!u.failoverInProgress),[a,...d]=i.length>0?i:o,c=d.every(u=>u.master===a?.master)?a?.master:void 0,l=o.filter(u=>u.master===c).length;return{answered:r.
-    length,epoch:s,votes:l,master:c,failoverInProgress:r.some(u=>u.failoverInProgress)}}function N(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function zs(t,e){let n=[
+    return{settled:n,proposed:r}}function Mr(t){let{settled:e,proposed:n}=_n(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}var dR=1e3,j=1500,ye=5e3,Pr=1e3;function D(t,e,n){let r=[];for(let[p,u]of t.sentinels){let f=p===n?void 0:N(u,e);f&&r.push(f)}let s=Math.max(-1,...r.map(p=>p.epoch)),o=r.filter(p=>p.epoch===s),
+    i=o.filter(p=>!p.failoverInProgress),[a,...d]=i.length>0?i:o,c=d.every(p=>p.master===a?.master)?a?.master:void 0,l=o.filter(p=>p.master===c).length;return{answered:r.
+    length,epoch:s,votes:l,master:c,failoverInProgress:r.some(p=>p.failoverInProgress)}}function N(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function zs(t,e){let n=[
     ...t.sentinels.values()].flatMap(s=>N(s,e)??[]),r=s=>n.some(({master:o,monitored:i=o,subjectivelyDown:a})=>i===s&&a);return n.some(({elected:s,master:o,monitored:i=o})=>s&&
     !(o!==i&&r(o)))}function T(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var cR=2e3;function nn(t){return t.linkUp&&t.heardMs<cR}function Z(t,e,n=dR){
     return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function ot(t){return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact===
     "busy"}function $(t){return t.servers.get(t.plan.me)}function rn({role:t,master:e},n){return t==="replica"&&e===n}function Ue(t){return $(t)?.infoAt??Number.NEGATIVE_INFINITY}
-    function R(t){return t.server.state==="running"?T($(t),t.server.since):void 0}function Wu(t){return $(t)?.contact==="refused"}function ze(t){return t.plan.servers.
+    function R(t){return t.server.state==="running"?T($(t),t.server.since):void 0}function Wp(t){return $(t)?.contact==="refused"}function ze(t){return t.plan.servers.
     filter(e=>e!==t.plan.me)}function Nn({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.contact===s);return i.length>0?`; ${o} ${i.join(
     " ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${_(t.sentinels.length)} are required`+r("denied","a changed password takes up to two minut\
     es to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents connections to")}var Js=25,lR=13e3;function Cn({now:t,
-    busySince:e}){return e!==void 0&&t-e<lR}function Bu(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-ye,n??t.server.since),o=Ue(
-    t)>=s?R(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=D(t,s);return i===t.plan.me&&a>=_(t.plan.sentinels.length)}var fp=require("node:path");var Hu="relay.json",Vu="term";var qu="redis.sock",Gu="/drain",Yu="/clients",Ku="/heartbeat";var Xu="/revoke",zu="/denials";var Ju=require("node:crypto"),Fe=require("node:fs"),it=384;function B(t,e){let n=`${t}.new`;(0,Fe.writeFileSync)(n,e,{mode:it}),(0,Fe.renameSync)(n,t)}function k(t){
+    busySince:e}){return e!==void 0&&t-e<lR}function Bp(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-ye,n??t.server.since),o=Ue(
+    t)>=s?R(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=D(t,s);return i===t.plan.me&&a>=_(t.plan.sentinels.length)}var fu=require("node:path");var Hp="relay.json",Vp="term";var qp="redis.sock",Gp="/drain",Yp="/clients",Kp="/heartbeat";var Xp="/revoke",zp="/denials";var Jp=require("node:crypto"),Fe=require("node:fs"),it=384;function B(t,e){let n=`${t}.new`;(0,Fe.writeFileSync)(n,e,{mode:it}),(0,Fe.renameSync)(n,t)}function P(t){
     try{return(0,Fe.readFileSync)(t,"utf8")}catch{return}}function H(t){(0,Fe.rmSync)(t,{force:!0})}function sn(t,e){(0,Fe.writeFileSync)(t,e,{mode:it})}function Ln(t,e){
-    let n=`${t}.${(0,Ju.randomUUID)()}`;sn(n,e);try{return(0,Fe.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{H(n)}}function Pr(t){let e=(0,Fe.statSync)(
+    let n=`${t}.${(0,Jp.randomUUID)()}`;sn(n,e);try{return(0,Fe.linkSync)(n,t),!0}catch(r){if(r.code!=="EEXIST")throw r;return!1}finally{H(n)}}function kr(t){let e=(0,Fe.statSync)(
     t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}function Ir(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
-    !t.mayHaveLostWrites?!uR(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:Qu(t.file,e.file)}function Qu(t,e){let n=t.epoch===
-    e.epoch&&t.offset===e.offset;return on(t,e)>=0&&(n||!e.hasGap)}function uR({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
-    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function Zu(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
-    t}function ep(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&Ir(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
-    Qu(r,o.file))}function Qs(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:!(e.wasMaster&&e.file&&t.epoch>0&&t.maxEpoch>e.maxEpoch)&&
+    !t.mayHaveLostWrites?!pR(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:Qp(t.file,e.file)}function Qp(t,e){let n=t.epoch===
+    e.epoch&&t.offset===e.offset;return on(t,e)>=0&&(n||!e.hasGap)}function pR({epoch:t,stream:e,file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.
+    offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}function Zp(t){return t.repair==="torn"?{...t,mayHaveLostWrites:!0}:
+    t}function eu(t,e){let{epoch:n,file:r}=t;return n===0||!r||e.some(o=>o!==t&&o.wasMaster&&!o.mayHaveLostWrites&&Ir(o,t))?!1:e.every(o=>r.epoch>=o.maxEpoch&&o.file&&
+    Qp(r,o.file))}function Qs(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:!(e.wasMaster&&e.file&&t.epoch>0&&t.maxEpoch>e.maxEpoch)&&
     (t.epoch!==e.epoch||t.wasMaster!==e.wasMaster)?!1:e.file?t.file!==void 0&&on(t.file,e.file)>=0:t.repair===void 0||t.repair===e.repair}function on(t,e){return t.
-    epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var pR=3;function eo({term:t,position:e}){if(e.epoch===0)return[];let n=rp(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,pR)}function tp({
-    term:t,position:e},n,r){let s=[e,...r].find(o=>o.wasMaster&&o.stream&&o.epoch===n-1);return t.isWritable&&t.epoch===s?.epoch&&Ir(e,s)?np(t):void 0}function to(t,e){
-    let{term:n,position:r,neededOffset:s=1/0}=t;if(!fR(n,e))return!1;if(e.epoch===n.epoch)return gR(n,e);if((e.forcedIn??0)>n.epoch)return!1;let o=rp(r,r.maxEpoch),
+    epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var uR=3;function eo({term:t,position:e}){if(e.epoch===0)return[];let n=ru(e,e.epoch);return[n,...(t.ancestry??[]).filter(({epoch:r})=>r<n.epoch)].slice(0,uR)}function tu({
+    term:t,position:e},n,r){let s=[e,...r].find(o=>o.wasMaster&&o.stream&&o.epoch===n-1);return t.isWritable&&t.epoch===s?.epoch&&Ir(e,s)?nu(t):void 0}function to(t,e){
+    let{term:n,position:r,neededOffset:s=1/0}=t;if(!fR(n,e))return!1;if(e.epoch===n.epoch)return gR(n,e);if((e.forcedIn??0)>n.epoch)return!1;let o=ru(r,r.maxEpoch),
     i=e.ancestry?.find(({epoch:d})=>d===o.epoch),a=mR(t,o,e);return i?hR(t,i)?!1:a&&o.offset===void 0||i.isLive&&Number(i.offset)>=s?!0:!a&&yR(t,i)?!1:SR(i,o):a}function fR(t,e){
     let n=t.lineage!==void 0&&e.lineage!==void 0&&t.lineage!==e.lineage;return t.master!==void 0&&!n}function mR({term:t,position:e,isSealed:n},r,s){let o=!e.wasMaster||
-    n===!0,i=r.epoch===t.epoch;return o&&i&&t.epoch<s.epoch&&s.origin===np(t)}function hR({streamId:t},e){return!!t&&!!e.stream&&e.stream!==Zs(t)}function yR({position:t,
+    n===!0,i=r.epoch===t.epoch;return o&&i&&t.epoch<s.epoch&&s.origin===nu(t)}function hR({streamId:t},e){return!!t&&!!e.stream&&e.stream!==Zs(t)}function yR({position:t,
     seenOffset:e=0},n){let r=n.isLive===!0&&!n.isWhole;return!t.wasMaster&&r&&e>Number(n.offset)}function no({ancestry:t=[]},e){return t.find(({stream:n})=>n===Zs(e))?.
-    offset??1/0}function gR(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??t.id)}function np({origin:t,epoch:e,id:n,master:r}){return t??`${e}/${n??r}`}function SR(t,e){
+    offset??1/0}function gR(t,e){return t.master===e.master&&(t.id??e.id)===(e.id??t.id)}function nu({origin:t,epoch:e,id:n,master:r}){return t??`${e}/${n??r}`}function SR(t,e){
     if(t.isWhole&&t.isLive)return!(e.isLive&&e.offset)||e.stream===t.stream;if(t.isLive&&e.isLive)return Number(t.offset)>=Number(e.offset);if(t.mark&&e.mark){let[[
     n,r],[s,o]]=[t.mark,e.mark];return n===s?t.isWhole===!0||r>=o:n>s}return t.stream&&e.stream&&t.stream!==e.stream?!1:t.isWhole===!0||(t.offset??-1)>=(e.offset??1/0)}
-    function rp(t,e){let{epoch:n,maxEpoch:r,stream:s,file:o,received:i,wasMaster:a,mayHaveLostWrites:d,repair:c,estimate:l}=t,u=a&&!d&&!c||void 0,p=o&&[o.offset,o.bytes];
-    if(s){let f={epoch:n,offset:s.offset,stream:Zs(s.id),isLive:!0,isWhole:u};return o?.epoch===n?{...f,mark:p}:f}return i?{epoch:i.epoch,offset:i.offset,stream:Zs(
-    i.id)}:o?{epoch:o.epoch,offset:o.offset+o.bytes,mark:p,...o.epoch===n&&{isWhole:u}}:l!==void 0&&!c?{epoch:r,offset:l}:{epoch:e,isWhole:u}}function Zs(t){return t.
+    function ru(t,e){let{epoch:n,maxEpoch:r,stream:s,file:o,received:i,wasMaster:a,mayHaveLostWrites:d,repair:c,estimate:l}=t,p=a&&!d&&!c||void 0,u=o&&[o.offset,o.bytes];
+    if(s){let f={epoch:n,offset:s.offset,stream:Zs(s.id),isLive:!0,isWhole:p};return o?.epoch===n?{...f,mark:u}:f}return i?{epoch:i.epoch,offset:i.offset,stream:Zs(
+    i.id)}:o?{epoch:o.epoch,offset:o.offset+o.bytes,mark:u,...o.epoch===n&&{isWhole:p}}:l!==void 0&&!c?{epoch:r,offset:l}:{epoch:e,isWhole:p}}function Zs(t){return t.
     slice(0,8)}function Je({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,{repair:o,estimate:i,isSnapshot:a}=n,
-    d=t.master===e&&!n.isOutdated,c=n.confirmsFromDisk&&t.master!==e&&!n.isUnreadable,l=n.isOutdated&&!c||!n.isSynced||o==="shortened",{epoch:u=1/0}=n.received??{},
-    p=u<=r&&u>=(s?.epoch??0)&&!(d&&t.isWritable),f={maxEpoch:r,file:s,mayHaveLostWrites:l,repair:o,estimate:i,isSnapshot:a,...p&&{received:n.received}};return n.isUnreadable?
+    d=t.master===e&&!n.isOutdated,c=n.confirmsFromDisk&&t.master!==e&&!n.isUnreadable,l=n.isOutdated&&!c||!n.isSynced||o==="shortened",{epoch:p=1/0}=n.received??{},
+    u=p<=r&&p>=(s?.epoch??0)&&!(d&&t.isWritable),f={maxEpoch:r,file:s,mayHaveLostWrites:l,repair:o,estimate:i,isSnapshot:a,...u&&{received:n.received}};return n.isUnreadable?
     {...f,epoch:0,isUnreadable:!0,mayHaveLostWrites:l||d}:d&&(o!=="shortened"||s?.epoch===t.epoch)?{...f,epoch:t.epoch,wasMaster:!0}:{...f,epoch:s?Math.min(s.epoch,
     r):1}}function ro({replicationId:t,streamOffset:e}){return e===void 0?"":t}function an(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,
     maxEpoch:r.epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e||r.isWritable&&o<r.startOffset?
     void 0:i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&o===void 0&&a.position.epoch>0)return a.position;if(r.master===
     e)return{...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.
-    offset?i:a.position}var Qe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Dn(t){return 9e14+Math.floor(t)}function Tr(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function _d(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function sp({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
-    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:_n([t.membership,{proposed:n}])}}function _r({record:t,ballot:e}){return Tr(t.promised,e)}function op({
+    offset?i:a.position}var Qe={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Dn(t){return 9e14+Math.floor(t)}function Tr(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function _d(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function su({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
+    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:_n([t.membership,{proposed:n}])}}function _r({record:t,ballot:e}){return Tr(t.promised,e)}function ou({
     ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
-    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function ip({promised:t,term:e}){return t.epoch===e.epoch&&
+    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function iu({promised:t,term:e}){return t.epoch===e.epoch&&
     e.master!==void 0?`${e.epoch}/${e.id}/${e.master}`:void 0}function so(t,e){return e.filter(n=>n.position!==void 0&&Tr(n.ballot,t))}function Fn(t,e){if(!t.ballot.
     sizes.includes(t.size))return!1;let n=Mr(e.map(({membership:d})=>d)),r=n.every(d=>e.filter(({ordinal:c})=>c<d).length===d),s=e.map(({position:d})=>d),o=s.some(({
-    repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&ep(t.position,s))return!0;let i=d=>r?d:Zu(d),a=e.filter(({position:d})=>Ir(i(t.position),i(d))).map(({ordinal:d})=>d);
-    return n.every(d=>Me(a,d))}function dn({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}function ap(t,e,n){let{ordinal:r,size:s,
-    record:o,ballot:i,choice:a,peers:d}=t;if(!a||!dn(t)||!Qs(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,isWritable:l,coordinator:u}=i,p=o.term.lineage??
-    Ld(d)??u,f=a.isForced||vR(t,a)?c:o.term.forcedIn,m={epoch:c,id:u,master:r,isWritable:l,startOffset:e.info.streamOffset??0,lineage:p,forcedIn:f},y={term:o.term,position:e.
-    position},g=so(i,d).map(({position:b})=>b),v=tp(y,c,g),A=dp(t,e,{...m,origin:v,ancestry:eo(y)});return A&&a.isForced?{...A,membership:{settled:{size:s,epoch:c},
+    repair:d,isUnreadable:c})=>d==="shortened"||c);if(r&&o&&eu(t.position,s))return!0;let i=d=>r?d:Zp(d),a=e.filter(({position:d})=>Ir(i(t.position),i(d))).map(({ordinal:d})=>d);
+    return n.every(d=>Me(a,d))}function dn({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}function au(t,e,n){let{ordinal:r,size:s,
+    record:o,ballot:i,choice:a,peers:d}=t;if(!a||!dn(t)||!Qs(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,isWritable:l,coordinator:p}=i,u=o.term.lineage??
+    Ld(d)??p,f=a.isForced||vR(t,a)?c:o.term.forcedIn,m={epoch:c,id:p,master:r,isWritable:l,startOffset:e.info.streamOffset??0,lineage:u,forcedIn:f},y={term:o.term,position:e.
+    position},g=so(i,d).map(({position:b})=>b),v=tu(y,c,g),A=du(t,e,{...m,origin:v,ancestry:eo(y)});return A&&a.isForced?{...A,membership:{settled:{size:s,epoch:c},
     proposed:[]}}:A}function vR({ordinal:t,record:e,ballot:n,peers:r},{position:s}){let{master:o,isWritable:i}=e.term;if(n.isWritable||!i||o===void 0)return!1;let a=r.
     some(d=>d.ordinal===o&&d.ballot.epoch===n.epoch);return s.epoch===0||o!==t&&!a}function cn({record:t,ballot:e,peers:n}){let r=({epoch:o,master:i})=>o===e.epoch&&
     i!==void 0;if(r(t.term))return t.term;let s=o=>o.term.master===o.ordinal&&!o.isLeading&&!o.isPreparing;return n.find(o=>r(o.term)&&!s(o))?.term}function Nd(t,e){
-    let n=cn(t);return n&&n.master!==t.ordinal?dp(t,e,n):void 0}function dp(t,{run:e,info:n,position:r},s){if(!_r(t)||n.role!=="replica")return;let o=_n([t.record,...t.
+    let n=cn(t);return n&&n.master!==t.ordinal?du(t,e,n):void 0}function du(t,{run:e,info:n,position:r},s){if(!_r(t)||n.role!=="replica")return;let o=_n([t.record,...t.
     peers].map(a=>a.membership)),i=s.master===t.ordinal?n.replicationId:ro(n);return{...t.record,term:s,membership:o,joinedWith:{run:e,replicationId:i,position:r}}}
-    function cp({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.term;if(n.membership.settled?.epoch===s)return;let i=r.filter(({term:d,hasCaughtUp:c})=>c&&
+    function cu({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.term;if(n.membership.settled?.epoch===s)return;let i=r.filter(({term:d,hasCaughtUp:c})=>c&&
     d.epoch===s),a=o===t&&Me([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:r.find(({membership:d})=>d.settled?.epoch===s)?.membership.settled;return a&&{...n,membership:_n(
-    [n.membership,{settled:a,proposed:[]}])}}function lp(t,e,n){let r=Math.max(e,...Mr(pp(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(
-    o=>o!==t&&!n.some(i=>i.ordinal===o))}function up(t,e){let n=pp(t),r=Math.max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=_d({...Qe,epoch:r},n),i=n.flatMap(
+    [n.membership,{settled:a,proposed:[]}])}}function lu(t,e,n){let r=Math.max(e,...Mr(uu(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(
+    o=>o!==t&&!n.some(i=>i.ordinal===o))}function pu(t,e){let n=uu(t),r=Math.max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=_d({...Qe,epoch:r},n),i=n.flatMap(
     ({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{...Qe,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,lineage:Ld(n)},membership:_n(
     [{proposed:i},...n.map(({membership:a})=>a)])}}function wt({term:t},e){return e===void 0||t.lineage===void 0||t.lineage===e}function Cd({term:t},e,n){let r=e.find(
     o=>o.isLeading&&!wt(o,t.lineage));if(!r)return!1;if(n==="empty"||r.size===2&&n!=="leading")return!0;let s=e.filter(o=>o.term.lineage===r.term.lineage).map(({ordinal:o})=>o);
-    return Me(s,r.size)}function pp(t){let e=Ld(t);return t.filter(n=>wt(n,e))}function Ld(t){let e=({term:r})=>t.filter(s=>s.term.lineage===r.lineage).length,n=t.filter(
-    ({term:r})=>r.lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.lineage}function Dd(t,e){let n=(0,fp.join)(t,Vu),r=e&&ip(e);if(!(r!==void 0&&r===k(n))){H(n);try{r!==void 0&&B(n,r)}catch{}}}function at(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var J=class{constructor(e){this.period=e}period;doneAt=Number.
-    NEGATIVE_INFINITY;get due(){return at(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var mp={downAfter:jn("DOWN_AFTER_MS",1,100),failoverTimeout:jn("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:wR("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:jn("\
+    return Me(s,r.size)}function uu(t){let e=Ld(t);return t.filter(n=>wt(n,e))}function Ld(t){let e=({term:r})=>t.filter(s=>s.term.lineage===r.lineage).length,n=t.filter(
+    ({term:r})=>r.lineage!==void 0);return n.sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.lineage}function Dd(t,e){let n=(0,fu.join)(t,Vp),r=e&&iu(e);if(!(r!==void 0&&r===P(n))){H(n);try{r!==void 0&&B(n,r)}catch{}}}function at(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var J=class{constructor(e){this.period=e}period;doneAt=Number.
+    NEGATIVE_INFINITY;get due(){return at(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var mu={downAfter:jn("DOWN_AFTER_MS",1,100),failoverTimeout:jn("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:wR("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:jn("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:jn("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
     maxLag:jn("MAX_LAG",1e3),isDurable:oo("HOLDS_REPLIES"),syncsWrites:oo("SYNCS_WRITES"),detectNodeLoss:oo("DETECT_NODE_LOSS"),switchOverOnSlowDisk:oo("SWITCH_OVER\
     _ON_SLOW_DISK"),grace:jn("GRACE",1e3,1)};function jn(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function oo(t){return{variable:t,write:e=>e?
-    "yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function wR(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var hp=Object.keys(mp);function yp(t){return Object.fromEntries(hp.map(e=>[e,mp[e].read(t)]))}function gp(t){return Object.fromEntries(hp.map(e=>[e,t[e]]))}var io=8381;var Sp=6380,ao=6381;var xp=require("node:net");var Fd=require("node:net"),wp=require("node:tls");function bp(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(
-    n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?{host:r,port:s}:void 0}function Nr({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}function Rp({user:t,
-    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function Ep(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var bR=1e4,
-    vp=Buffer.allocUnsafe(64*1024);function co({host:t,port:e,path:n,tls:r},s){let i=s&&{buffer:vp,callback:d=>(s?.(vp.subarray(0,d)),!0)},a={host:t,port:e,onread:i,
-    noDelay:!0,keepAlive:!0,keepAliveInitialDelay:bR};return n!==void 0?(0,Fd.connect)({path:n,onread:i}):r?(0,wp.connect)({...a,...r}):(0,Fd.connect)(a)}var RR=["E\
+    "yes":"no",read:e=>e.oneOf(t,["yes","no"])==="yes"}}function wR(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var hu=Object.keys(mu);function yu(t){return Object.fromEntries(hu.map(e=>[e,mu[e].read(t)]))}function gu(t){return Object.fromEntries(hu.map(e=>[e,t[e]]))}var io=8381;var Su=6380,ao=6381;var xu=require("node:net");var Fd=require("node:net"),wu=require("node:tls");function bu(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(
+    n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?{host:r,port:s}:void 0}function Nr({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}function Ru({user:t,
+    password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function Eu(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.test(t)}var bR=1e4,
+    vu=Buffer.allocUnsafe(64*1024);function co({host:t,port:e,path:n,tls:r},s){let i=s&&{buffer:vu,callback:d=>(s?.(vu.subarray(0,d)),!0)},a={host:t,port:e,onread:i,
+    noDelay:!0,keepAlive:!0,keepAliveInitialDelay:bR};return n!==void 0?(0,Fd.connect)({path:n,onread:i}):r?(0,wu.connect)({...a,...r}):(0,Fd.connect)(a)}var RR=["E\
     CONNRESET","ECONNABORTED","EPIPE"],ER=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],AR=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function Ap(t,e){if(t instanceof AggregateError)return xR(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"||n==="ENOENT"?{kind:"refused",message:r,
+    function Au(t,e){if(t instanceof AggregateError)return xR(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"||n==="ENOENT"?{kind:"refused",message:r,
     isNotListening:!0}:RR.includes(n)?{kind:"refused",message:r}:AR.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function xR(t,e){let n=t.
     map(o=>o.message).join("; "),r=t.filter(({code:o=""})=>!ER.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:
-    {kind:"silent",afterMs:e,message:n}}var $d=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Op(t,e){let n=new Ud(t),r=e(n);if(n.problems.
+    {kind:"silent",afterMs:e,message:n}}var $d=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Ou(t,e){let n=new Ud(t),r=e(n);if(n.problems.
     length>0)throw new $d(n.problems);return r}var Ud=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
     a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
     let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
     void 0:n}hosts(e){let n=s=>jd(s).length>0&&jd(s).every(OR),r=jd(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
-    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>bp(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
+    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>bu(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
     "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
-    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function jd(t){return t.split(" ").filter(e=>e!=="")}function OR(t){return(0,xp.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Mp(t){return Op(t,MR)}function MR(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function jd(t){return t.split(" ").filter(e=>e!=="")}function OR(t){return(0,xu.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Mu(t){return Ou(t,MR)}function MR(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
     text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
-    oneOf("PERSISTENT",["yes","snapshots","no"]),c=t.port("REDIS_PORT"),l=p=>t.has(p)&&t.oneOf(p,["yes","no"])==="yes",u=(p,f)=>{f.length===0||o<f.length||t.problems.
-    push(`${p} must name a host for ordinal ${o}, got ${f.length} host(s): ${f.join(" ")}`)};return n&&u("SERVERS",i),r&&u("SENTINELS",a),{...yp(t),namespace:t.text(
+    oneOf("PERSISTENT",["yes","snapshots","no"]),c=t.port("REDIS_PORT"),l=u=>t.has(u)&&t.oneOf(u,["yes","no"])==="yes",p=(u,f)=>{f.length===0||o<f.length||t.problems.
+    push(`${u} must name a host for ordinal ${o}, got ${f.length} host(s): ${f.join(" ")}`)};return n&&p("SERVERS",i),r&&p("SENTINELS",a),{...yu(t),namespace:t.text(
     "NAMESPACE"),podName:s,revision:t.optional("REVISION"),ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots,\
-     dashes and underscores"),engine:t.oneOf("ENGINE",["redis","valkey"]),hasServer:n,hasSentinel:r,redisPort:c,serverPort:t.has("GATEWAY_PORT")?Sp:c,sentinelPort:t.
+     dashes and underscores"),engine:t.oneOf("ENGINE",["redis","valkey"]),hasServer:n,hasSentinel:r,redisPort:c,serverPort:t.has("GATEWAY_PORT")?Su:c,sentinelPort:t.
     port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROLE_PORT"),peerPort:t.port("PEER_PORT"),gatewayPort:t.has("GATEWAY_PORT")?t.port("GATEWAY\
     _PORT"):void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,
     "pairs of a name and a number, such as 'TILT-PERIOD 5000 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",imports:{isSite:l(
     "STANDBY"),isFormerSite:t.optional("STANDBY")==="no",mayRestore:l("RESTORE"),mayReceive:l("RECEIVE")},memory:t.number("MEMORY_MIB",1)*2**20,internalPasswordFile:t.
-    path("INTERNAL_PASSWORD_FILE"),passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:kR(t),exporter:PR(t),tls:IR(t),usersDir:t.path("USERS_DIR"),aclDir:t.
-    path("ACL_DIR"),configDir:t.path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path("KEPT_DIR")}}function kR(t){if(!t.has("SE\
-    NTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function PR(t){if(t.has("EXPORTER_PASSWORDS"))
+    path("INTERNAL_PASSWORD_FILE"),passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:PR(t),exporter:kR(t),tls:IR(t),usersDir:t.path("USERS_DIR"),aclDir:t.
+    path("ACL_DIR"),configDir:t.path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path("KEPT_DIR")}}function PR(t){if(!t.has("SE\
+    NTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function kR(t){if(t.has("EXPORTER_PASSWORDS"))
     return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function IR(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","\
     optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:TR(t)}}function TR(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_\
     PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function Ut(t){return t.
-    startsWith("*")?void 0:t.split(" ")[0]}function Wd({tls:t,bind:e,local:n}){return t?.transition?n:e}var kp=require("node:fs"),Bd=require("node:path");var uo="switchover.json";function Pp(t,e){let n=(0,Bd.join)(t,uo),r=(0,kp.existsSync)(n)?k(n):void 0;if(r!==void 0)try{H(n);let s=JSON.parse(r);return Number.isSafeInteger(
+    startsWith("*")?void 0:t.split(" ")[0]}function Wd({tls:t,bind:e,local:n}){return t?.transition?n:e}var Pu=require("node:fs"),Bd=require("node:path");var po="switchover.json";function ku(t,e){let n=(0,Bd.join)(t,po),r=(0,Pu.existsSync)(n)?P(n):void 0;if(r!==void 0)try{H(n);let s=JSON.parse(r);return Number.isSafeInteger(
     s.unixMs)?{...Hd(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function Hd(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(
-    Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function po(t,e){let n={...e,
-    unixMs:Date.now()};return Ln((0,Bd.join)(t,uo),JSON.stringify(n))}var Ip=require("node:path");var Vd="agent.json",fo=class{path;text;constructor(e){this.path=(0,Ip.join)(e,Vd),this.text=k(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&(B(this.path,n),this.text=n)}};var Tp=require("node:http");var LR=250,DR=3e3,mo=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+DR,this.connect()}context;address;downAt;refusedAt;reportsFsyncs=!1;get fsyncs(){
-    return this.reportsFsyncs&&this.context.clock.now()<this.downAt}connect(){(0,Tp.request)({...this.address,path:Ku,method:"POST",agent:!1},e=>{e.on("data",n=>this.
+    Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers")}function uo(t,e){let n={...e,
+    unixMs:Date.now()};return Ln((0,Bd.join)(t,po),JSON.stringify(n))}var Iu=require("node:path");var Vd="agent.json",fo=class{path;text;constructor(e){this.path=(0,Iu.join)(e,Vd),this.text=P(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=JSON.stringify(e);n!==this.text&&(B(this.path,n),this.text=n)}};var Tu=require("node:http");var LR=250,DR=3e3,mo=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+DR,this.connect()}context;address;downAt;refusedAt;reportsFsyncs=!1;get fsyncs(){
+    return this.reportsFsyncs&&this.context.clock.now()<this.downAt}connect(){(0,Tu.request)({...this.address,path:Kp,method:"POST",agent:!1},e=>{e.on("data",n=>this.
     receive(n)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(()=>this.connect(),LR).unref()).end()}receive(e){e.includes("!")&&
     (this.refusedAt=this.context.clock.now()),this.expireIn(3500);let n=e.toString().endsWith("f");n!==this.reportsFsyncs&&this.context.changed(),this.reportsFsyncs=
     n}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var mw=require("node:crypto"),hw=require("node:fs");var xf=require("node:timers/promises");function Q(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function ho(t){
@@ -144,39 +144,39 @@ data:
     st")??"",linkUp:s,syncing:e.get("master_sync_in_progress")==="1",heardMs:r?qd(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?qd(e,"master_link_down_since_se\
     conds"):0,replicas:Gd(e).map(({host:i,offset:a,lagMs:d,state:c})=>({address:i,offset:a,lagMs:d,online:c==="online"})),replicationId:e.get("master_replid")??"",streamOffset:o?
     se(e,"master_repl_offset",0):void 0,previousId:e.get("master_replid2"),backlogStart:o?se(e,"repl_backlog_first_byte_offset",0):void 0,changes:se(e,"rdb_changes_\
-    since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function _p(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
+    since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")==="1"}}function _u(t){return[...t.matchAll(/^db\d+:keys=(\d+)/gm)].
     reduce((e,[,n])=>e+Number(n),0)}function Gd(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=Cr(r);e.push({host:s.get("ip")??"",port:se(s,"\
     port",0),state:s.get("state")??"",offset:se(s,"offset",0),lagMs:qd(s,"lag")})}return e}function Cr(t){return new Map(t.split(",").map(e=>e.split("=",2)))}function se(t,e,n){
-    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function qd(t,e){let n=se(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function Np(t){let e=[...t.matchAll(/^module:name=([^,\r\n]+)/gm)].map(([,n])=>n);return new Map([...Q(t),["modules",e.join(",")]])}function yo(t){let e=new Map;
+    let r=Number(t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function qd(t,e){let n=se(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function Nu(t){let e=[...t.matchAll(/^module:name=([^,\r\n]+)/gm)].map(([,n])=>n);return new Map([...Q(t),["modules",e.join(",")]])}function yo(t){let e=new Map;
     for(let[n,r]of t){let s=Number(/^keys=(\d+)/.exec(r)?.[1]);/^db\d+$/.test(n)&&s>0&&e.set(Number(n.slice(2)),s)}return e}function Yd(t){return[...yo(t).values()].
-    reduce((e,n)=>e+n,0)}function Cp(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var Rf=require("node:crypto"),Ef=require("node:path");var nf=require("node:crypto"),rf=require("node:fs"),Lr=require("node:path");function $n(t,e){let n=Lp(t),r=Lp(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Dp(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function Lp(t){return t.split("-",1).join().split(".").map(Number)}var Fp=["vadd","xdel","xdelex","xackdel"];var Kd={hexpire:"7.4.0",hexpireat:"7.4.0",hpexpire:"7.4.0",hpexpireat:"7.4.0",hsetex:"8.0.0",hgetex:"8.0.0"};function jp(t,e){return t.replace(/ -(h[a-z]+)(?= |$)/g,
-    (n,r)=>$n(e,Kd[r]??e)?n:"")}var $p="@users.json";var go="/users";function Up(t){return{next:`${t}.next`,previous:`${t}.previous`}}var Wp=["ft._list"];var Bp=require("node:crypto"),Xd="cli:admin",So=["agent","replication","sentinel","exporter","mover","gateway","diagnostics",Xd],Hp="backup",Vp="verification";function pe(t,e){
-    return(0,Bp.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function oe(t,e){return{user:t,password:pe(e,t)}}var Un="cdk8s-redis-\
-    sentinel:",vo="aUTH";var zd=require("node:path");var qp=12e4,FR={revision:"",defaultUser:"open",users:[]},Wn=class{path;mountedPath;stored;constructor({passwordsDir:e,aclDir:n}){this.path=(0,zd.join)(e,"users"),
-    this.mountedPath=(0,zd.join)(n,$p);let r={shared:{list:FR,version:0,accepted:[],drainsUntil:0},names:[]};this.stored=JSON.parse(k(this.path)??"null")??r}get shared(){
-    return this.stored.shared}get list(){return this.shared.list}get names(){return this.stored.names}get isAhead(){let{mounted:e}=this.stored;return e!==void 0&&Gp(
+    reduce((e,n)=>e+n,0)}function Cu(t){return{replicationId:t.get("master_replid")??"",offset:Number(t.get("master_repl_offset"))}}var Rf=require("node:crypto"),Ef=require("node:path");var nf=require("node:crypto"),rf=require("node:fs"),Lr=require("node:path");function $n(t,e){let n=Lu(t),r=Lu(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Du(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    function Lu(t){return t.split("-",1).join().split(".").map(Number)}var Fu=["vadd","xdel","xdelex","xackdel"];var Kd={hexpire:"7.4.0",hexpireat:"7.4.0",hpexpire:"7.4.0",hpexpireat:"7.4.0",hsetex:"8.0.0",hgetex:"8.0.0"};function ju(t,e){return t.replace(/ -(h[a-z]+)(?= |$)/g,
+    (n,r)=>$n(e,Kd[r]??e)?n:"")}var $u="@users.json";var go="/users";function Uu(t){return{next:`${t}.next`,previous:`${t}.previous`}}var Wu=["ft._list"];var Bu=require("node:crypto"),Xd="cli:admin",So=["agent","replication","sentinel","exporter","mover","gateway","diagnostics",Xd],Hu="backup",Vu="verification";function ue(t,e){
+    return(0,Bu.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function oe(t,e){return{user:t,password:ue(e,t)}}var Un="cdk8s-redis-\
+    sentinel:",vo="aUTH";var zd=require("node:path");var qu=12e4,FR={revision:"",defaultUser:"open",users:[]},Wn=class{path;mountedPath;stored;constructor({passwordsDir:e,aclDir:n}){this.path=(0,zd.join)(e,"users"),
+    this.mountedPath=(0,zd.join)(n,$u);let r={shared:{list:FR,version:0,accepted:[],drainsUntil:0},names:[]};this.stored=JSON.parse(P(this.path)??"null")??r}get shared(){
+    return this.stored.shared}get list(){return this.shared.list}get names(){return this.stored.names}get isAhead(){let{mounted:e}=this.stored;return e!==void 0&&Gu(
     e)?.revision!==this.list.revision}get isDraining(){return this.list.defaultUser==="drained"&&Date.now()<this.shared.drainsUntil}get isDefaultOpen(){return this.
-    list.defaultUser==="open"||this.isDraining}acceptedRulesOf(e){return this.shared.accepted.find(n=>n.name===e)?.rules}refresh(){let e=k(this.mountedPath),n=e!==this.
-    stored.mounted&&Gp(e);if(!n)return;let r=Math.max(this.shared.version+1,Date.now());this.merge({...this.shared,list:n,version:r},e)}accept(e,n,r){this.acceptedRulesOf(
-    e)!==n&&this.merge({...this.shared,accepted:[{name:e,rules:n,version:r}]})}extendDrain(){this.merge({...this.shared,drainsUntil:Date.now()+qp})}merge(e,n=this.stored.
+    list.defaultUser==="open"||this.isDraining}acceptedRulesOf(e){return this.shared.accepted.find(n=>n.name===e)?.rules}refresh(){let e=P(this.mountedPath),n=e!==this.
+    stored.mounted&&Gu(e);if(!n)return;let r=Math.max(this.shared.version+1,Date.now());this.merge({...this.shared,list:n,version:r},e)}accept(e,n,r){this.acceptedRulesOf(
+    e)!==n&&this.merge({...this.shared,accepted:[{name:e,rules:n,version:r}]})}extendDrain(){this.merge({...this.shared,drainsUntil:Date.now()+qu})}merge(e,n=this.stored.
     mounted){let r=this.shared,s=e.version>r.version||e.version===r.version&&e.list.revision>r.list.revision,{list:o,version:i}=s?e:r,d=r.version>0&&r.list.users.length===
-    0&&o.defaultUser==="drained"?Math.min(i,Date.now())+qp:0,c=[...r.accepted,...e.accepted].sort((f,m)=>m.version-f.version),l={list:o,version:i,accepted:o.users.flatMap(
-    ({name:f})=>c.find(m=>m.name===f)??[]),drainsUntil:Math.max(r.drainsUntil,e.drainsUntil,d)},u=[...new Set([...this.names,...o.users.map(({name:f})=>f)])],p=JSON.
-    stringify({shared:l,mounted:n,names:u});p!==JSON.stringify(this.stored)&&(B(this.path,p),this.stored={shared:l,mounted:n,names:u})}};function Gp(t){try{let e=JSON.
-    parse(t??"");return e.users.every(({name:n,rules:r})=>/^\S+$/.test(n)&&/^.+$/.test(r))?e:void 0}catch{return}}var Jp=require("node:crypto"),Qp=require("node:fs"),Zp=require("node:path");var jR="/etc/redis-sentinel/internal-auth",V_=`${jR}/password`,$R="/etc/redis-sentinel/auth",q_=`${$R}/password`,UR="/etc/redis-sentinel/sentinel-auth",G_=`${UR}\
-    /password`;var Yp="passwords",Jd="/etc/redis-sentinel/program",Y_=`${Jd}/backup.cjs`,K_=`${Jd}/mover.cjs`,X_=`${Jd}/bridge.cjs`;var wo="/data";var Kp="certificate",WR="/run/redis-sentinel-exporter",z_=`${WR}/passwords.json`,Xp="sentinel.sock";function Re(t){let e;try{e=(0,Qp.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
+    0&&o.defaultUser==="drained"?Math.min(i,Date.now())+qu:0,c=[...r.accepted,...e.accepted].sort((f,m)=>m.version-f.version),l={list:o,version:i,accepted:o.users.flatMap(
+    ({name:f})=>c.find(m=>m.name===f)??[]),drainsUntil:Math.max(r.drainsUntil,e.drainsUntil,d)},p=[...new Set([...this.names,...o.users.map(({name:f})=>f)])],u=JSON.
+    stringify({shared:l,mounted:n,names:p});u!==JSON.stringify(this.stored)&&(B(this.path,u),this.stored={shared:l,mounted:n,names:p})}};function Gu(t){try{let e=JSON.
+    parse(t??"");return e.users.every(({name:n,rules:r})=>/^\S+$/.test(n)&&/^.+$/.test(r))?e:void 0}catch{return}}var Ju=require("node:crypto"),Qu=require("node:fs"),Zu=require("node:path");var jR="/etc/redis-sentinel/internal-auth",V_=`${jR}/password`,$R="/etc/redis-sentinel/auth",q_=`${$R}/password`,UR="/etc/redis-sentinel/sentinel-auth",G_=`${UR}\
+    /password`;var Yu="passwords",Jd="/etc/redis-sentinel/program",Y_=`${Jd}/backup.cjs`,K_=`${Jd}/mover.cjs`,X_=`${Jd}/bridge.cjs`;var wo="/data";var Ku="certificate",WR="/run/redis-sentinel-exporter",z_=`${WR}/passwords.json`,Xu="sentinel.sock";function Re(t){let e;try{e=(0,Qu.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
     {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var bt=class t{constructor(e,n){this.path=
-    e;this.current=n}path;current;static load(e,n){let r=(0,Zp.join)(e,Yp),s=k(r);if(s)return new t(r,zp(s));if(n.value!==void 0)return Ln(r,Qd([n.value])),new t(r,
-    zp(k(r)??Qd([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){B(this.path,Qd([e,n])),this.current=[e,n]}redacted(e){
-    return this.current.flatMap(r=>r?pe(r,"sentinel"):[]).reduce((r,s)=>r.replaceAll(s,"***"),e)}};function Qd([t,e=""]){return`${t}
+    e;this.current=n}path;current;static load(e,n){let r=(0,Zu.join)(e,Yu),s=P(r);if(s)return new t(r,zu(s));if(n.value!==void 0)return Ln(r,Qd([n.value])),new t(r,
+    zu(P(r)??Qd([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){B(this.path,Qd([e,n])),this.current=[e,n]}redacted(e){
+    return this.current.flatMap(r=>r?ue(r,"sentinel"):[]).reduce((r,s)=>r.replaceAll(s,"***"),e)}};function Qd([t,e=""]){return`${t}
     ${e}
-    `}function zp(t){let[e="",n=""]=t.split(`
-    `);return[e,n===""?void 0:n]}function je(t){return(0,Jp.createHash)("sha256").update(t).digest("hex")}function Zd({passwordsDir:t,internalPasswordFile:e}){let n=bt.
-    load(t,Re(e));if(!n)throw new Error("The internal Secret has no valid password. Run status to see why.");return n.used}var nc=[...Wp,...Fp],BR={server:"users.acl",sentinel:"sentinel-users.acl"},HR="(~* +@all -@fast -@slow +@write)",rc="-@all +@connection -@admin -@dangerous +inf\
-    o +role";function Eo(t){return{user:"agent",get used(){return pe(t.used,"agent")},get accepted(){return t.accepted&&pe(t.accepted,"agent")}}}var bo=class{constructor(e,n,r,s){
+    `}function zu(t){let[e="",n=""]=t.split(`
+    `);return[e,n===""?void 0:n]}function je(t){return(0,Ju.createHash)("sha256").update(t).digest("hex")}function Zd({passwordsDir:t,internalPasswordFile:e}){let n=bt.
+    load(t,Re(e));if(!n)throw new Error("The internal Secret has no valid password. Run status to see why.");return n.used}var nc=[...Wu,...Fu],BR={server:"users.acl",sentinel:"sentinel-users.acl"},HR="(~* +@all -@fast -@slow +@write)",rc="-@all +@connection -@admin -@dangerous +inf\
+    o +role";function Eo(t){return{user:"agent",get used(){return ue(t.used,"agent")},get accepted(){return t.accepted&&ue(t.accepted,"agent")}}}var bo=class{constructor(e,n,r,s){
     this.settings=e;this.passwords=n;this.knownUsers=r;this.userPasswords=s}settings;passwords;knownUsers;userPasswords;get lateDefaultRules(){return ec(this.settings,
     "server").split(" ").filter(tf)}serverAuth(e){let n=this.usersOf("server").map(o=>[this.userLine("server",o),...e,...o.name==="default"?[HR]:[]].join(" ")),r=this.
     userPasswords.find("server","default")?.file,s=(r&&Re(r).value)??(0,nf.randomBytes)(32).toString("hex");return{password:this.settings.passwordFile&&s,userLines:n}}sentinelAuth(){
@@ -186,19 +186,19 @@ data:
     s.split(" "):[];return[["ACL","SETUSER",r,"resetpass",...this.passwordRulesOf(e,r),...o]]})}passwordRulesOf(e,n){if(ln(n))return tc(this.internalHashes(n));let r=this.
     userPasswords.find(e,n);return tc(r?this.userPasswords.hashesOf(r.id):[])}usersOf(e){let n=e==="server"?rc:ec(this.settings,e).replace(of,"");return[...Dr(this.
     settings,e),...this.knownUsers.list.users.map(({name:r})=>({name:r,permissions:n}))]}userLine(e,{name:n,permissions:r}){let s=Ro(r)?[]:this.passwordRulesOf(e,n);
-    return["user",n,...s,...r.split(" ").filter(o=>!tf(o))].join(" ")}internalHashes(e){let{used:n,accepted:r}=this.passwords;return[n,r].flatMap(s=>s?je(pe(s,e)):[])}};
+    return["user",n,...s,...r.split(" ").filter(o=>!tf(o))].join(" ")}internalHashes(e){let{used:n,accepted:r}=this.passwords;return[n,r].flatMap(s=>s?je(ue(s,e)):[])}};
     function sc(t,e){let{usersDir:n,aclDir:r,passwordFile:s="",sentinelPassword:o}=t,i=ef.flatMap(d=>Dr(t,d).flatMap(({name:c,permissions:l})=>ln(c)||Ro(l)?[]:{name:c,
-    part:d})),a=(d,c)=>d===void 0?{file:c}:{file:(0,Lr.join)(r,d),hasRotationKeys:!0};return()=>{let{list:d,isDefaultOpen:c}=e,l=new Map;for(let{name:u,part:p}of i){
-    if(u==="default"&&!c)continue;let f=u==="default"&&p==="sentinel"&&typeof o=="object",m=f?"default:sentinels":u,y=u==="default"?a(d.passwordKey,s):{file:(0,Lr.join)(
-    n,u)},g=f?{file:o.file}:y;l.set(m,{id:m,name:u,...g,parts:[...l.get(m)?.parts??[],p]})}for(let{name:u,passwordKey:p}of d.users)l.set(u,{id:u,name:u,...a(p,(0,Lr.join)(
-    n,u)),parts:ef});return[...l.values()]}}function Wt(t){return sc(t,new Wn(t))()}function sf(t,e){let n=Dr(t,e).filter(({name:r,permissions:s})=>ln(r)||Ro(s));return[
+    part:d})),a=(d,c)=>d===void 0?{file:c}:{file:(0,Lr.join)(r,d),hasRotationKeys:!0};return()=>{let{list:d,isDefaultOpen:c}=e,l=new Map;for(let{name:p,part:u}of i){
+    if(p==="default"&&!c)continue;let f=p==="default"&&u==="sentinel"&&typeof o=="object",m=f?"default:sentinels":p,y=p==="default"?a(d.passwordKey,s):{file:(0,Lr.join)(
+    n,p)},g=f?{file:o.file}:y;l.set(m,{id:m,name:p,...g,parts:[...l.get(m)?.parts??[],u]})}for(let{name:p,passwordKey:u}of d.users)l.set(p,{id:p,name:p,...a(u,(0,Lr.join)(
+    n,p)),parts:ef});return[...l.values()]}}function Wt(t){return sc(t,new Wn(t))()}function sf(t,e){let n=Dr(t,e).filter(({name:r,permissions:s})=>ln(r)||Ro(s));return[
     ...Wt(t).filter(({parts:r})=>r.includes(e)),...n].map(({name:r})=>r)}var ef=["server","sentinel"],of=/^on nopass /;function Ro(t){return of.test(t)}function tf(t){
     return/^[+-]/.test(t)&&nc.includes(t.slice(1))}function ec(t,e){return Dr(t,e).find(({name:n})=>n==="default")?.permissions??""}function ln(t){return So.includes(
     t)}function Dr({configDir:t},e){return(0,rf.readFileSync)((0,Lr.join)(t,BR[e]),"utf8").split(`
     `).flatMap(r=>{let[,s,o]=/^user (\S+) (.+)$/.exec(r)??[];return s===void 0||o===void 0?[]:{name:s,permissions:o}})}function tc(t){return t.length===0?["off","re\
     setpass"]:["on",...t.map(e=>`#${e}`)]}function VR(t,e){return["ACL","SETUSER",t,"resetpass",...tc(e)]}function af(t,e){return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&
     t.rewriting===e.rewriting&&t.rejections===e.rejections&&t.fileWrites===e.fileWrites&&(t.role==="master"||nn(t)&&nn(e))&&t.replicas.length===e.replicas.length&&t.
-    replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=kr==s.lagMs<=kr,i=!n.online||n.offset>=e.offset;return n.address===s.address&&n.online===s.online&&o&&i})}
+    replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=Pr==s.lagMs<=Pr,i=!n.online||n.offset>=e.offset;return n.address===s.address&&n.online===s.online&&o&&i})}
     function df(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===
     e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.monitorsReplica===e.monitorsReplica&&t.isForced===e.isForced&&t.downAfter===e.downAfter&&t.hasLinkedReplica===
     e.hasLinkedReplica}var Hn=require("node:path");var cf=require("node:path"),ae="appendonlydir",ge="appendonly.aof.manifest",qR=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function lf(t){if(!t.endsWith(
@@ -206,11 +206,11 @@ data:
     `))return;let e,n=[];for(let r of t.slice(0,-1).split(`
     `)){let s=qR.exec(r);if(!s)return;let o=(0,cf.basename)(s[1]);s[2]==="b"?e=o:s[2]==="i"&&n.push(o)}return{base:e,increments:n}}var Bn=require("node:fs"),Se=require("node:fs/promises"),w={existsSync:Bn.existsSync,link:Se.link,mkdir:Se.mkdir,open:Se.open,readdir:Se.readdir,readdirSync:Bn.readdirSync,
     readFileSync:Bn.readFileSync,rename:Se.rename,rm:Se.rm,stat:Se.stat,utimes:Se.utimes};function fe(t){try{return w.readFileSync(t,"utf8")}catch(e){if(["ENOENT","\
-    ENOTDIR"].includes(`${e.code}`))return;throw e}}var uf=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/;async function Ao(t){let e=await w.open((0,Hn.join)(t,ge),"r").then(n=>n.readFile("utf8").finally(
+    ENOTDIR"].includes(`${e.code}`))return;throw e}}var pf=/^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/;async function Ao(t){let e=await w.open((0,Hn.join)(t,ge),"r").then(n=>n.readFile("utf8").finally(
     ()=>n.close())).catch(n=>{if(n.code!=="ENOENT"&&n.code!=="ENOTDIR")throw n;return""});return lf(e)}function qn({base:t,increments:e}){let n=(r,s)=>`file ${r} se\
     q ${Vn(r)} type ${s}
-    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Vn(t){return Number(uf.exec(t??"")?.[1])}function pf(t){return t.filter(e=>uf.test(
-    e)).sort((e,n)=>Vn(e)-Vn(n))}async function Rt(t){let e=pf(await w.readdir(t)),n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.
+    `;return[...t===void 0?[]:[n(t,"b")],...e.map(r=>n(r,"i"))].join("")}function Vn(t){return Number(pf.exec(t??"")?.[1])}function uf(t){return t.filter(e=>pf.test(
+    e)).sort((e,n)=>Vn(e)-Vn(n))}async function Rt(t){let e=uf(await w.readdir(t)),n=e.filter(c=>c.includes(".base.")),r=e.filter(c=>c.includes(".incr.")),s={base:n.
     at(-1),increments:n.length>1?r.slice(-1):r},o=await Ao(t);if(!o)return{...s,fault:`${ge} is missing or malformed`};let i=[o.base??[],o.increments].flat().find(c=>!e.
     includes(c));if(i)return{...s,fault:`${i} is missing, although ${ge} lists it`};let a=r.at(-1);return a!==void 0&&o.base===s.base&&!o.increments.includes(a)&&(await w.
     stat((0,Hn.join)(t,a))).size>0?{...s,fault:`${ge} does not list ${a}`}:o}async function xo(t){return(await Ao((0,Hn.join)(t,"redis",ae)))?.base??""}async function Et(t,e,n){
@@ -218,7 +218,7 @@ data:
     start:e,end:n}){let r=await w.open(t,"r");try{let s=Buffer.allocUnsafe(Math.min(oc,n-e));for(let o=e;o<n;){let{bytesRead:i}=await r.read(s,0,Math.min(s.length,n-
     o),o);if(i===0)throw new Error(`${t} was truncated while it was being read`);o+=i,yield s.subarray(0,i)}}finally{await r.close()}}async function Oo(t){for(let{size:e}=await w.
     stat(t);e>0;e-=oc){let n=Math.max(0,e-oc),r=await Et(t,n,e-n);for(let s=r.length;s>0;s--)if(r[s-1]!==0)return n+s}return 0}function ff(t){try{let e=(0,Hn.join)(
-    t,"redis",ae),n=w.readdirSync(e);if(n.some(s=>/^temp-.*\.incr$/.test(s)))return!0;let r=pf(n).findLast(s=>s.includes(".incr."));return r!==void 0&&!w.readFileSync(
+    t,"redis",ae),n=w.readdirSync(e);if(n.some(s=>/^temp-.*\.incr$/.test(s)))return!0;let r=uf(n).findLast(s=>s.includes(".incr."));return r!==void 0&&!w.readFileSync(
     (0,Hn.join)(e,ge),"utf8").includes(r)}catch{return!0}}function ic(t){let e=0;for(let s of t){e+=16;for(let o of s)e+=16+Buffer.byteLength(o)}let n=Buffer.allocUnsafe(e),r=0;for(let s of t){r+=n.write(`*${s.length}\r\
 
     `,r,"latin1");for(let o of s)r+=n.write(`$${Buffer.byteLength(o)}\r
@@ -228,51 +228,51 @@ data:
     ${e}\r
     `).join("")}`}function X(t){return Array.isArray(t)}function hf(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function he(t){return t.kind!=="silent"?t.message:t.message??`n\
-    o reply within ${Math.round(t.afterMs)} ms`}var ac={replyBytes:67108864,lineBytes:65536,depth:16},ke=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},yf=32,GR=64*1024,YR={"+":t=>t,"-":t=>({
+    o reply within ${Math.round(t.afterMs)} ms`}var ac={replyBytes:67108864,lineBytes:65536,depth:16},Pe=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},yf=32,GR=64*1024,YR={"+":t=>t,"-":t=>({
     error:t}),":":zR,"(":t=>t,",":JR,"#":t=>t==="t"?1:0,_:()=>null},KR=["$","!","="],XR={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
     kind:"push",per:1},"|":{kind:"attribute",per:2}},gf=13,Sf=10,Mo=class{constructor(e,n=ac,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
-    Sf,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new ke(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
-    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==gf)throw new ke("a line does not end in CR LF");let d=String.
+    Sf,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new Pe(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
+    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==gf)throw new Pe("a line does not end in CR LF");let d=String.
     fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
-    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==gf||a[d+s+1]!==Sf)throw new ke("a bulk\
+    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==gf||a[d+s+1]!==Sf)throw new Pe("a bulk\
      string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
     4):c),o}parseLine(e,n){let r=YR[e]?.(n),s=XR[e];if(r!==void 0)this.add(r);else if(KR.includes(e))this.startBulk(e,vf(n));else if(s)this.startList(s.kind,s.per*vf(
-    n));else throw new ke(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
-    if(3*n>this.limits.replyBytes)throw new ke(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new ke(`lists nested more than ${this.limits.
-    depth} deep`);if(e==="push"&&this.open.length>0)throw new ke("a push message inside a reply");n<0?this.add(null):(this.count(yf),this.open.push({kind:e,items:[],
+    n));else throw new Pe(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
+    if(3*n>this.limits.replyBytes)throw new Pe(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new Pe(`lists nested more than ${this.limits.
+    depth} deep`);if(e==="push"&&this.open.length>0)throw new Pe("a push message inside a reply");n<0?this.add(null):(this.count(yf),this.open.push({kind:e,items:[],
     left:n}),this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(yf),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.
     open.at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(
-    e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new ke(`a rep\
+    e.items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new Pe(`a rep\
     ly of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));
     this.buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>GR&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function zR(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new ke(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function JR(t){
-    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function vf(t){if(!/^(-1|\d{1,15})$/.test(t))throw new ke(
+    1024))}};function zR(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new Pe(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function JR(t){
+    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function vf(t){if(!/^(-1|\d{1,15})$/.test(t))throw new Pe(
     `'${t.slice(0,40)}' is not a length`);return Number(t)}var Fr=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
     timeout=setTimeout(n,Math.min(e,this.ms))}};function wf(t,e,n){let r;return new Promise((s,o)=>{let i=setTimeout(()=>s(void 0),Math.max(0,t)),a=()=>o(n?.reason);
     r=()=>{clearTimeout(i),n?.removeEventListener("abort",a)},n?.aborted&&a(),n?.addEventListener("abort",a),e.then(s,o)}).finally(()=>r())}var bf=["subscribe","psubscribe","ssubscribe"],QR=["message","pmessage","smessage"],ZR=1e3,eE=1e4,Bt=class t{constructor(e,n){this.endpoint=e;this.options=n;this.
     ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Mo((r,s)=>this.receive(r,s),n.limits,n.encoding),this.
-    socket=co(e,r=>this.take(r)),this.socket.on("error",r=>this.end(Ap(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refused",message:"the connect\
+    socket=co(e,r=>this.take(r)),this.socket.on("error",r=>this.end(Au(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refused",message:"the connect\
     ion was closed"})),n.idleTimeoutMs&&this.closeWhenIdle(n.idleTimeoutMs),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.now();pending=[];replied=0;settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox=[];flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){
     return new t(e,n)}get failure(){return this.ended}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let e=this.
     pending[this.replied];if(!(this.state!=="ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n){if(this.
     ended)return Promise.resolve(this.ended);let r=this.pending[this.replied],s=this.pending.length-this.replied;if(r&&s>=(this.options.maxPending??eE)){let o=performance.
     now()-r.sentAt;return Promise.resolve({kind:"silent",afterMs:o,message:`${s} commands without a reply`})}return new Promise(o=>this.enqueue(e,o,n))}close(){this.
     finish({kind:"refused",message:"the connection was closed locally"})}closeWhenIdle(e){this.socket.setTimeout(e).on("timeout",()=>{this.pending.length>0&&this.end(
-    {kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=ZR}=this.endpoint,r=Rp(this.endpoint);this.connectTimer=new Fr(n,()=>{this.readyAt===void 0&&
-    this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&Ep(s.message);s.kind==="reply"||o?this.becomeReady(
+    {kind:"silent",afterMs:e})})}authenticate(){let{tls:e,connectTimeoutMs:n=ZR}=this.endpoint,r=Ru(this.endpoint);this.connectTimer=new Fr(n,()=>{this.readyAt===void 0&&
+    this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&Eu(s.message);s.kind==="reply"||o?this.becomeReady(
     s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.options.
     setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){let s=performance.
     now(),o=bf.includes(String(e[0]).toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>dc(i,{kind:"silent",afterMs:performance.
     now()-s});i.timer=new Fr(r,a)}this.pending.push(i),this.outbox.push(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=!1,this.flush()}))}flush(){
     if(this.ended||this.held||this.outbox.length===0)return;let{outbox:e}=this;this.socket.write(e.every(tE)?e.map(mf).join(""):ic(e)),this.outbox=[]}take(e){if(!this.
-    ended)try{this.parser.take(e)}catch(n){if(!(n instanceof ke))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=X(e)?
+    ended)try{this.parser.take(e)}catch(n){if(!(n instanceof Pe))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=X(e)?
     e[0]:void 0,s=this.pending[this.replied];if(s&&s.confirmations>0&&bf.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(X(
     e)&&(n||this.subscribed&&QR.includes(String(r)))){this.options.onPush?.(e);return}let o=nE(e);s&&2*++this.replied>=this.pending.length&&(this.pending.splice(0,this.
     replied),this.replied=0),s?dc(s,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: it arrived while no command was pending"})}waitedMs(){
     return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.
-    ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))dc(n,e);this.settleReady(e),this.settleClosed(e)}}};async function Pe(t,e,n=1e3,r){
+    ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let n of this.pending.splice(0))dc(n,e);this.settleReady(e),this.settleClosed(e)}}};async function ke(t,e,n=1e3,r){
     let s=Math.min(t.connectTimeoutMs??n,n),o=Bt.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.close(),i}function tE(t){return t.every(e=>typeof e==
     "string")}function dc(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function nE(t){return typeof t!="object"||t===null||X(t)?{kind:"\
     reply",reply:t}:{kind:hf(t.error),message:t.error}}var jr=1e3,ct=1e3,Te={...ac,replyBytes:6*1024*1024},Ie=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
@@ -284,26 +284,26 @@ data:
     usesSecondPassword&&r.accepted!==void 0?r.accepted:r.used,d=Bt.open({...s(e,n),user:r.user,password:a,connectTimeoutMs:jr},{setup:o,limits:Te,onPush:i,onClosed:()=>{
     this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.
     kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&(this.session=void 0)}};var Gn=class{link;constructor(e,n){this.link=new Ie({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
-    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(rE(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(
+    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(rE(l,p=>e.take(p,n,o))):l.kind==="reply"&&o.push(
     l.reply)};this.link.ask(a,c)}}abort(){this.link.abort()}};function rE(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n=="string"?n:n?"answered":
     "busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"refused":"closed";default:
-    return t.kind}}var ko=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new Gn(un(this.context,
-    o,n),r);return this.links.set(e,i.link),i}link(e){return this.links.get(e)}};function un({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[["CLIENT","NO\
-    -EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Eo(e);return{host:s,port:t.serverPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function Po(t,{canonical:e},n){
+    return t.kind}}var Po=class{constructor(e){this.context=e}context;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new Gn(pn(this.context,
+    o,n),r);return this.links.set(e,i.link),i}link(e){return this.links.get(e)}};function pn({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[["CLIENT","NO\
+    -EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Eo(e);return{host:s,port:t.serverPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function ko(t,{canonical:e},n){
     let r=()=>t.contact!=="answered"||t.info?.role!=="master"&&!t.info?.linkUp,s=()=>["keyspace","stats",...r()?["server","modules"]:[]],o=n&&oE(n);return{info:{commands:()=>[
     ["INFO","replication","persistence",...n?s():["stats"]]],take:(i,a)=>{let d=typeof i=="string"?ho(i):void 0;if(!d)return!1;let c=d.replicas.map(g=>({...g,address:e(
-    g.address)})),l=!n&&/\nsync_full:(\d+)/.exec(String(i))?.[1],u=n&&/\nslave_read_repl_offset:(\d+)/.exec(String(i))?.[1],p=n&&/\nsecond_repl_offset:(\d+)/.exec(String(
-    i))?.[1],f=/\nunexpected_error_replies:(\d+)/.exec(String(i))?.[1],m={...d,master:e(d.master),replicas:c,...u&&{receivedOffset:Number(u)},...n&&{fileWrites:iE(String(
-    i))},...f&&{rejections:Number(f)},...n&&{engine:sE(String(i),o)??t.info?.engine},...p&&{previousEnd:Number(p)-1},...l&&{fullSyncs:Number(l)},...n&&{...aE(String(
-    i),n),keys:_p(String(i))}},y=af(m,t.info);return t.info=m,t.infoAt=a,y?"same":!0}}}}function sE(t,e){return t.includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??
-    []).sort(),...e?[e]:[]].join(" "):void 0}function oE({configDir:t}){let e=k((0,Ef.join)(t,"redis.conf"))?.match(/^rename-command .*$/gm);return e?`renames:${(0,Rf.createHash)(
+    g.address)})),l=!n&&/\nsync_full:(\d+)/.exec(String(i))?.[1],p=n&&/\nslave_read_repl_offset:(\d+)/.exec(String(i))?.[1],u=n&&/\nsecond_repl_offset:(\d+)/.exec(String(
+    i))?.[1],f=/\nunexpected_error_replies:(\d+)/.exec(String(i))?.[1],m={...d,master:e(d.master),replicas:c,...p&&{receivedOffset:Number(p)},...n&&{fileWrites:iE(String(
+    i))},...f&&{rejections:Number(f)},...n&&{engine:sE(String(i),o)??t.info?.engine},...u&&{previousEnd:Number(u)-1},...l&&{fullSyncs:Number(l)},...n&&{...aE(String(
+    i),n),keys:_u(String(i))}},y=af(m,t.info);return t.info=m,t.infoAt=a,y?"same":!0}}}}function sE(t,e){return t.includes("# Server")?[...(t.match(/^((redis|valkey)_version:\S+|module:name=[^,]+,ver=\d+)/gm)??
+    []).sort(),...e?[e]:[]].join(" "):void 0}function oE({configDir:t}){let e=P((0,Ef.join)(t,"redis.conf"))?.match(/^rename-command .*$/gm);return e?`renames:${(0,Rf.createHash)(
     "sha256").update(e.sort().join()).digest("hex").slice(0,8)}`:void 0}function iE(t){let[e,n]=[/\naof_rewrites:(\d+)/.exec(t)?.[1],/\nrdb_saves:(\d+)/.exec(t)?.[1]];
     return Number(e??0)+Number(n??0)-Number(t.includes(`
     rdb_bgsave_in_progress:1`))}function aE(t,{persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
     aof_rewrite_in_progress:1`)&&ff(r),i=t.includes(`
-    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var dE=3e3,Af=50,Io=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(Po(e,this.
+    aof_last_bgrewrite_status:err`)||void 0;return{isOnDisk:!s&&!o,hasStoppedAof:s,hasRewriteFailed:i}}var dE=3e3,Af=50,Io=class{constructor(e,n){this.context=e;this.servers=n}context;servers;async info(){let e={contact:"answered",askedAt:0,infoAt:0};if(ko(e,this.
     context.memberNames,this.context.settings).info.take(await this.send("INFO","replication","persistence","keyspace","stats")??null,0,[]),!e.info)throw new Error(
     "the server does not reply");return e.info}async save(){let e=!1;for(let n=0;n<dE;n+=Af){let r=Q(String(await this.send("INFO","persistence"))),s=r.get("rdb_bgs\
     ave_in_progress")==="0"&&r.get("loading")==="0";if(s&&r.get("rdb_changes_since_last_save")==="0"&&r.get("rdb_saves")!=="0")return;s&&!e&&await this.send("BGSAVE",
@@ -312,38 +312,38 @@ data:
     `).filter(e=>e.includes(" addr=")).map(e=>{let n=r=>{let s=` ${e}`.indexOf(` ${r}=`);return s<0?"":e.slice(s+r.length+1).split(" ",1)[0]??""};return{host:lc(n("\
     addr")),field:n}})}function To({field:t}){return t("flags").includes("U")}var cE="an address behind the relay";function lc(t){return t.startsWith("/")?cE:t.replace(
     /:\d+$|[[\]]/g,"")}function Of({host:t,field:e}){return{host:t,bytes:Number(e("omem")),idleSeconds:Number(e("idle")),isSubscriber:e("flags").includes("P")}}function Mf({
-    host:t,field:e}){let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var lE=5;function kf(t){let e=new Map;for(let n of t){
+    host:t,field:e}){let n=Number(e("idle"))*1e3>=3e3&&!/[bP]/.test(e("flags"));return{host:t,connections:1,idle:Number(n)}}var lE=5;function Pf(t){let e=new Map;for(let n of t){
     let{host:r}=n,{connections:s=0,idle:o=0}=e.get(r)??{};e.set(r,{host:r,connections:s+n.connections,idle:o+n.idle})}return[...e.values()].sort((n,r)=>r.connections-
-    n.connections).slice(0,lE)}function Pf(t){return lt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
-    "b")?e("id"):[]})}function ut(t){let e=_e(t),n=r=>Number(e.get(r)??-1);return{master:uc(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
+    n.connections).slice(0,lE)}function kf(t){return lt(t).flatMap(({field:e})=>{let n=e("name");return n.startsWith("sentinel-")&&n.endsWith("-cmd")&&e("flags").includes(
+    "b")?e("id"):[]})}function pt(t){let e=_e(t),n=r=>Number(e.get(r)??-1);return{master:pc(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),monitorsReplica:e.
-    get("role-reported")==="slave"||void 0}}function $r(t){return X(t)?t.map(e=>uc(_e(e))):[]}function pt(t){return(X(t)?t.map(_e):[]).map(n=>({...uc(n),priority:Number(
+    get("role-reported")==="slave"||void 0}}function $r(t){return X(t)?t.map(e=>pc(_e(e))):[]}function ut(t){return(X(t)?t.map(_e):[]).map(n=>({...pc(n),priority:Number(
     n.get("slave-priority")??-1),linkUp:n.get("master-link-status")==="ok",master:(n.get("master-host")??"").replace("?","")}))}function Yn(t){if(!X(t)||typeof t[0]!=
-    "string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function _e(t){let e=new Map;if(X(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function uc(t){return{id:t.get("runid")??"",host:t.
+    "string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function _e(t){let e=new Map;if(X(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function pc(t){return{id:t.get("runid")??"",host:t.
     get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}var If={};function S(t,e=If,n=""){return{name:t,fields:e,text:n}}function Tf({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
-    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function U(t){return S("error",If,t)}var pc="agent-restarts-sentinel",_o=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r}=this.
+    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}function U(t){return S("error",If,t)}var uc="agent-restarts-sentinel",_o=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r}=this.
     context,s=this.isOwn(e),o={...Ur(this.context,s?r.local:e),onReady:s?()=>this.setDebug():void 0},i=new Gn(o,n);return this.links.set(e,i.link),i}link(e){return this.
     links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||(n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){
     let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SE\
-    NTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?[c,d]:[d],take:(u,p,[f])=>{let{master:m,configEpoch:y,failoverState:g,heardMs:v,downAfterMs:A,
-    monitorsReplica:b}=ut(u);if(m.host==="")return!1;let E=Oe=>m.flags.includes(Oe),M=l;if(l=E("failover_in_progress"),l&&!M)return"again";s.master=Yn(f??null)?.host??
+    NTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?[c,d]:[d],take:(p,u,[f])=>{let{master:m,configEpoch:y,failoverState:g,heardMs:v,downAfterMs:A,
+    monitorsReplica:b}=pt(p);if(m.host==="")return!1;let E=Oe=>m.flags.includes(Oe),M=l;if(l=E("failover_in_progress"),l&&!M)return"again";s.master=Yn(f??null)?.host??
     m.host,s.port=m.port;let K={master:i(s.master),monitored:l?i(m.host):void 0,epoch:y,subjectivelyDown:E("s_down"),objectivelyDown:E("o_down"),failoverInProgress:E(
     "failover_in_progress"),elected:E("failover_in_progress")&&g!=="wait_start",met:m.id!=="",isForced:E("force_failover"),heardMs:v,monitorsReplica:b,downAfter:A,hasLinkedReplica:n.
-    view?.hasLinkedReplica},I=df(K,n.view);return n.view=K,n.viewAt=p,I?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(u,p)=>{if(!X(u))return!1;
-    let f=pt(u).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=p,r&&n.view&&
-    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(u,p)=>(n.claim={isHeld:uE(String(
-    u)),at:p},!0)},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,passwords:r,log:s}=this.context,{sentinelDebug:o}=e;
+    view?.hasLinkedReplica},I=df(K,n.view);return n.view=K,n.viewAt=u,I?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(p,u)=>{if(!X(p))return!1;
+    let f=ut(p).toSorted((m,y)=>Number(a(y.host))-Number(a(m.host)));return n.replicas=new Map(f.map(({host:m,flags:y})=>[i(m),y.join(",")])),n.replicasAt=u,r&&n.view&&
+    (n.view={...n.view,hasLinkedReplica:f.some(({linkUp:m})=>m)}),!0}},claim:{commands:()=>[["CLIENT","LIST","TYPE","normal"]],take:(p,u)=>(n.claim={isHeld:pE(String(
+    p)),at:u},!0)},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:p=>this.recordCpu(p)}}}}setDebug(){let{settings:e,plan:n,passwords:r,log:s}=this.context,{sentinelDebug:o}=e;
     this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(U(`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
     let n=Q(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),
     i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*
-    100}),this.cpu!==void 0&&this.cpu.percent<Js?"same":!0}};function uE(t){return lt(t).some(({field:e})=>e("name")===pc&&["agent","default"].includes(e("user")))}
-    function Ur({settings:t,passwords:e,endpointOf:n,clock:r},s){let o=Eo(e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,now:()=>r.now()}}var No=class{constructor(e){this.context=e;this.servers=new ko(e),this.sentinels=new _o(e)}context;servers;sentinels;get localServer(){let e=this.servers.link(this.
+    100}),this.cpu!==void 0&&this.cpu.percent<Js?"same":!0}};function pE(t){return lt(t).some(({field:e})=>e("name")===uc&&["agent","default"].includes(e("user")))}
+    function Ur({settings:t,passwords:e,endpointOf:n,clock:r},s){let o=Eo(e);return{host:s,port:t.sentinelPort,keys:o,endpointOf:n,now:()=>r.now()}}var No=class{constructor(e){this.context=e;this.servers=new Po(e),this.sentinels=new _o(e)}context;servers;sentinels;get localServer(){let e=this.servers.link(this.
     context.plan.me);return e?.connectedSince===void 0?void 0:e}async askSentinel(e){let{plan:n,settings:r}=this.context;return await this.sentinels.link(n.nearest)?.
     replyTo(["SENTINEL",e,r.masterName])??null}toServer(e,n,r){return this.servers.connection(e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){
-    let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return Po(n,s,i?o:void 0)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}};function _f({plan:t,epochRecord:e,agents:n}){let{epoch:r=0,lineage:s,master:o=-1}=e?.term??{},i=n.get(o)?.report,a=t.whenEmpty!=="start"&&!(i?.isLeading&&i.term.
-    lineage===void 0);return{epoch:r,lineage:s,requiredLineage:a?s:void 0}}var Pm=require("node:path");var At=1e3,Co=At/2,pE=2.5*At,Ht="See the runbook 'Manual promotion'";function Y({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())wt(r,e?.term.lineage)&&
-    n.push(r);return n}function L({agents:t,epochRecord:e,now:n},r,s=pE){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return wt(o.report,e?.term.lineage)?
-    o.report:void 0}function P(t){return[...t.agents.keys()].flatMap(e=>L(t,e)??[])}function C({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.
+    let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return ko(n,s,i?o:void 0)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}};function _f({plan:t,epochRecord:e,agents:n}){let{epoch:r=0,lineage:s,master:o=-1}=e?.term??{},i=n.get(o)?.report,a=t.whenEmpty!=="start"&&!(i?.isLeading&&i.term.
+    lineage===void 0);return{epoch:r,lineage:s,requiredLineage:a?s:void 0}}var km=require("node:path");var At=1e3,Co=At/2,uE=2.5*At,Ht="See the runbook 'Manual promotion'";function Y({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())wt(r,e?.term.lineage)&&
+    n.push(r);return n}function L({agents:t,epochRecord:e,now:n},r,s=uE){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return wt(o.report,e?.term.lineage)?
+    o.report:void 0}function k(t){return[...t.agents.keys()].flatMap(e=>L(t,e)??[])}function C({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.
     report.address}function Wr(t,e){let n=t.plan.servers.indexOf(e??"");return n>=0?n:Y(t).find(r=>r.address===e)?.ordinal}function de(t){let e=t.at(-1);return t.length===
     1?`server ${e}`:`servers ${t.slice(0,-1).join(", ")} and ${e}`}function x({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}function xt(t){
     return t.override&&x(t)?t.override:void 0}var fc=require("node:crypto"),Lo=require("node:fs"),Kn=require("node:path"),Nf=require("node:stream/promises"),mc=require("node:zlib");async function z(t,e){let n=`${t}.new`,r=await w.open(n,"w",it);try{for await(let s of typeof e=="string"?[e]:e)await r.writeFile(s);await r.sync()}finally{await r.
@@ -357,9 +357,9 @@ data:
     "ENOTSUP","EOPNOTSUPP","ENOSYS","EPERM","EMLINK"].includes(`${t}`)}async function Hr(t,e){await w.link(t,e).catch(async n=>{if(!Br(n))throw n;let r=`${(0,Kn.dirname)(
     e)}/temp-${(0,fc.randomUUID)()}.rdb`,s=(Math.floor((await w.stat(t)).mtimeMs)+.5)/1e3;try{await(0,Nf.pipeline)((0,Lo.createReadStream)(t),(0,Lo.createWriteStream)(
     r,{mode:it})),await w.utimes(r,s,s).catch(o=>{if(o.code!=="EPERM")throw o}),await qt(r),await w.rename(r,e)}finally{await w.rm(r,{force:!0})}})}async function qt(t){
-    let e=await w.open(t,"r");try{await e.sync()}finally{await e.close()}}var Mt=require("node:path");var pn=require("node:path"),fE={incomplete:"redis.incomplete",outdated:"redis.outdated",skipped:"redis.skipped","had-data":"sentinel/had-data"};function We(t,e){
-    return(0,pn.join)(t,fE[e])}function fn(t){return(0,pn.join)(t,"redis.repaired")}function mn(t){return(0,pn.join)(t,"redis.snapshots")}function Vr(t){return(0,pn.join)(
-    t,"redis.restart")}function Sc(t){return(0,pn.join)(t,"sentinel","addresses")}function Do(t){return(0,pn.join)(t,"redis.pid")}var yn=require("node:path");var O={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
+    let e=await w.open(t,"r");try{await e.sync()}finally{await e.close()}}var Mt=require("node:path");var un=require("node:path"),fE={incomplete:"redis.incomplete",outdated:"redis.outdated",skipped:"redis.skipped","had-data":"sentinel/had-data"};function We(t,e){
+    return(0,un.join)(t,fE[e])}function fn(t){return(0,un.join)(t,"redis.repaired")}function mn(t){return(0,un.join)(t,"redis.snapshots")}function Vr(t){return(0,un.join)(
+    t,"redis.restart")}function Sc(t){return(0,un.join)(t,"sentinel","addresses")}function Do(t){return(0,un.join)(t,"redis.pid")}var yn=require("node:path");var O={string:0,list:1,set:2,sortedSetAsText:3,hash:4,sortedSet:5,module:7,hashZipmap:9,listZiplist:10,setIntset:11,sortedSetZiplist:12,hashZiplist:13,listQuicklist:14,
     stream:15,hashListpack:16,sortedSetListpack:17,listQuicklist2:18,stream2:19,setListpack:20,stream3:21,valkeyHashWithTtls:22,hashWithTtls:24,hashListpackWithTtls:25,
     stream4:26,stream5:27},Lf=[O.stream5,O.stream4,O.stream3,O.stream2,O.stream],ne={lowest:128,slotInfo:244,function:245,moduleData:247,idle:248,frequency:249,aux:250,
     sizes:251,expiresMs:252,expires:253,database:254,end:255},qr=9,Be=8,Gr=40,Xn=class extends Error{};function vc(){return[Buffer.from("REDIS0009"),Buffer.of(ne.end),Buffer.alloc(Be)]}var G=class extends Error{};var Yr=class extends Error{constructor(n,r){super(n);this.key=r}key},Fo={fork:11,valkey:80},mE={redis:[{since:"8.8",rdbVersion:14,newestType:O.stream5,hasFieldTtls:!0},
@@ -399,35 +399,35 @@ data:
     `),Vo]);function qf(t){return[["MULTI"],["SET",mt,Yf(t)],["DEL",mt],["EXEC"]]}function Gf(t){return["EVAL",`#!lua flags=allow-oom
     redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])`,"1",mt,Yf(t)]}function Yf({epoch:t,offset:e,id:n}){return n===void 0?`${t}/${e}`:`${t}/${e}/${n}`}
     async function Ho(t,e,n){let{start:r}=e,s=Buffer.alloc(0);for await(let o of dt(t,e)){let i=Buffer.concat([s,o]),a=i.indexOf(n);if(a>=0)return r+a;s=i.subarray(
-    -n.length),r+=i.length-s.length}}var zn=class{constructor(e,n){this.id=e;this.beforeMark=n}id;beforeMark;markedWritesEnd;writtenAt=0;markedAt=0;mark;bytes=0;nextMark;nextBytes=0;end=0;commandStart=0;command="\
-    write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){return{epoch:0,offset:0,...this.mark,bytes:this.bytes}}get isIdle(){return this.
-    mark!==void 0&&this.bytes<=qo}get unmarkedSeconds(){return this.mark&&this.markedAt>0?this.writtenAt-this.markedAt:0}skip(e){this.bytes+=e,this.mark&&={...this.
-    mark,hasGap:!0}}async findMark(e,{start:n,end:r}){let s=await Ho(e,{start:n,end:r},Bo);for(;s!==void 0&&!this.markAt(await Et(e,s,Rc),0);)s=await Ho(e,{start:s+
-    1,end:r},Bo);return s}async scan(e,{start:n,end:r}){this.nextMark=this.mark,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.isAfterValue=
-    !1,this.isInTransaction=n>0,this.isInvalid=!1;let s=await w.open(e,"r");try{let o=Buffer.alloc(bc),i=n;for(;i<r&&!this.isInvalid;){let{bytesRead:a}=await s.read(
-    o,0,Math.min(bc,r-i),i);if(a===0)break;i=this.scanChunk(o.subarray(0,a),i)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?i:void 0}}finally{
+    -n.length),r+=i.length-s.length}}var zn=class{constructor(e,n){this.id=e;this.beforeMark=n}id;beforeMark;stampedWritesEnd;writtenAt=0;stampedAt=0;stamp;bytes=0;nextStamp;nextBytes=0;end=0;commandStart=0;command="\
+    write";argumentsLeft=0;isAfterValue=!1;isInTransaction=!1;isInvalid=!1;get position(){return{epoch:0,offset:0,...this.stamp,bytes:this.bytes}}get isIdle(){return this.
+    stamp!==void 0&&this.bytes<=qo}get unstampedSeconds(){return this.stamp&&this.stampedAt>0?this.writtenAt-this.stampedAt:0}skip(e){this.bytes+=e,this.stamp&&={...this.
+    stamp,hasGap:!0}}async findStamp(e,{start:n,end:r}){let s=await Ho(e,{start:n,end:r},Bo);for(;s!==void 0&&!this.stampAt(await Et(e,s,Rc),0);)s=await Ho(e,{start:s+
+    1,end:r},Bo);return s}async scan(e,{start:n,end:r}){this.nextStamp=this.stamp,this.nextBytes=this.bytes,this.end=n,this.commandStart=n,this.argumentsLeft=0,this.
+    isAfterValue=!1,this.isInTransaction=n>0,this.isInvalid=!1;let s=await w.open(e,"r");try{let o=Buffer.alloc(bc),i=n;for(;i<r&&!this.isInvalid;){let{bytesRead:a}=await s.
+    read(o,0,Math.min(bc,r-i),i);if(a===0)break;i=this.scanChunk(o.subarray(0,a),i)}return{end:this.end,lastCommand:this.commandStart,invalidAt:this.isInvalid?i:void 0}}finally{
     await s.close()}}scanChunk(e,n){let r=e.length<bc?e.length:e.length-Rc,s=0;for(;s<r&&!this.isInvalid;)s=this.isAfterValue?this.endValue(e,s,n):this.readHeader(e,
     s,n);return n+s}readHeader(e,n,r){let s=this.argumentsLeft===0;s&&this.startCommand(e,n,r);let o=s&&hn(e,n,Uf);if(!o&&e[n]!==(s?RE:EE))return this.stopAt(n);let i=n+
     (o?Uf.length:1),a=i,d=0;for(let c=e[a]??0;c>=Wf&&c<=AE;c=e[++a]??0)d=10*d+c-Wf;return a===i||a-i>xE||!hn(e,a,Xr)?this.stopAt(a):(a+=Xr.length,s?(o?(this.writtenAt=
     d,this.commit(r+a)):this.argumentsLeft=d,d>0?a:this.stopAt(a)):(this.isAfterValue=!0,a+d))}endValue(e,n,r){return hn(e,n,Xr)?(this.isAfterValue=!1,--this.argumentsLeft===
-    0&&this.endCommand(r+n+Xr.length),n+Xr.length):this.stopAt(n)}stopAt(e){return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.markAt(e,
-    n);s?(this.nextMark=s,this.command="mark"):hn(e,n,Hf)||OE(e,n,bE)?this.command="local":hn(e,n,Vo)?this.command="multi":this.command=hn(e,n,wE)?"exec":"write"}markAt(e,n){
+    0&&this.endCommand(r+n+Xr.length),n+Xr.length):this.stopAt(n)}stopAt(e){return this.isInvalid=!0,e}startCommand(e,n,r){this.commandStart=r+n;let s=this.stampAt(
+    e,n);s?(this.nextStamp=s,this.command="stamp"):hn(e,n,Hf)||OE(e,n,bE)?this.command="local":hn(e,n,Vo)?this.command="multi":this.command=hn(e,n,wE)?"exec":"write"}stampAt(e,n){
     if(!hn(e,n,Bo))return;let r=vE.exec(e.toString("latin1",n+Bo.length,n+Rc));return r&&r[3]===this.id?{epoch:Number(r[1]),offset:Number(r[2])}:void 0}endCommand(e){
-    let{command:n}=this;n==="mark"?this.nextBytes=0:n==="write"&&(this.nextBytes+=e-this.commandStart),(n==="multi"||n==="exec")&&(this.isInTransaction=n==="multi"),
-    this.commit(e)}endOfWritesBefore({epoch:e,offset:n}){let{mark:r,markedWritesEnd:s=0}=this;return r?.epoch!==e?this.isIdle?0:n:this.isIdle?s:Math.max(n,Math.max(
-    s,r.offset)+this.bytes)}commit(e){this.isInTransaction||(this.nextMark&&this.nextMark!==this.mark&&(this.beforeMark?.(this.position),this.markedWritesEnd=this.endOfWritesBefore(
-    this.nextMark),this.markedAt=this.writtenAt),this.mark=this.nextMark,this.bytes=this.nextBytes,this.end=e)}};function hn(t,e,n){for(let r=0;r<n.length;r++)if(t[e+
-    r]!==n[r])return!1;return!0}function OE(t,e,n){for(let r=0;r<n.length;r++)if(((t[e+r]??0)|Bf)!==((n[r]??0)|Bf))return!1;return!0}var ME=Buffer.from(`\r
-    $`);async function Jf(t,e,n){let r=Qf(t),s=new zn(n),o=[],i;for(let f of e){let m=await kE(s,t,f,r[f]),y=m.end>0?o.find(Kf):void 0;y&&(i??=`${y.name} is truncat\
+    let{command:n}=this;n==="stamp"?this.nextBytes=0:n==="write"&&(this.nextBytes+=e-this.commandStart),(n==="multi"||n==="exec")&&(this.isInTransaction=n==="multi"),
+    this.commit(e)}endOfWritesBefore({epoch:e,offset:n}){let{stamp:r,stampedWritesEnd:s=0}=this;return r?.epoch!==e?this.isIdle?0:n:this.isIdle?s:Math.max(n,Math.max(
+    s,r.offset)+this.bytes)}commit(e){this.isInTransaction||(this.nextStamp&&this.nextStamp!==this.stamp&&(this.beforeMark?.(this.position),this.stampedWritesEnd=this.
+    endOfWritesBefore(this.nextStamp),this.stampedAt=this.writtenAt),this.stamp=this.nextStamp,this.bytes=this.nextBytes,this.end=e)}};function hn(t,e,n){for(let r=0;r<
+    n.length;r++)if(t[e+r]!==n[r])return!1;return!0}function OE(t,e,n){for(let r=0;r<n.length;r++)if(((t[e+r]??0)|Bf)!==((n[r]??0)|Bf))return!1;return!0}var ME=Buffer.from(`\r
+    $`);async function Jf(t,e,n){let r=Qf(t),s=new zn(n),o=[],i;for(let f of e){let m=await PE(s,t,f,r[f]),y=m.end>0?o.find(Kf):void 0;y&&(i??=`${y.name} is truncat\
     ed, although ${f} has later writes`),m.hasGap&&(i??=`${f} is corrupt after byte ${m.readable[0]?.end} of ${m.size}`),m.isAltered&&(i??=`${f} does not match its \
-    checksum`),o.push(m)}let d=o.some(({lostBytes:f})=>f>0)?"shortened":o.some(Kf)?"torn":void 0,{position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p}=s;return{
-    files:o,position:c,markedWritesEnd:l,isIdle:u,unmarkedSeconds:p,fault:i,repair:d}}function Kf({end:t,size:e,lostBytes:n}){return t<e||n>0}async function kE(t,e,n,r={
+    checksum`),o.push(m)}let d=o.some(({lostBytes:f})=>f>0)?"shortened":o.some(Kf)?"torn":void 0,{position:c,stampedWritesEnd:l,isIdle:p,unstampedSeconds:u}=s;return{
+    files:o,position:c,stampedWritesEnd:l,isIdle:p,unstampedSeconds:u,fault:i,repair:d}}function Kf({end:t,size:e,lostBytes:n}){return t<e||n>0}async function PE(t,e,n,r={
     size:0,crc:0}){let s=(0,zr.join)(e,n),{size:o}=await w.stat(s),i=await Oo(s),a=[],d=!1,c=0,l=i;for(let m=0;m!==void 0;){let y=await t.scan(s,{start:m,end:i});if(c=
-    y.end,a.push({start:m,end:c}),c===i)break;m=await t.findMark(s,{start:y.lastCommand+1,end:i});let g={start:y.invalidAt??i,end:i};m===void 0&&await Ho(s,g,ME)===
-    void 0?l=g.start:(d=!0,t.skip(i-c))}let u=o>=r.size&&await Zf(s,{start:0,end:r.size})===r.crc,p=!u&&l<r.size,f=!u&&!p;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,
-    readable:a,end:c,hasGap:d,isAltered:f,lostBytes:p?r.size-c:0}}var Jr="checksums.json",PE=100,IE=6e4,TE=1e3;function Qf(t){return Ee(k((0,zr.join)(t,Jr)))??{}}async function Zf(t,e,n=0){
+    y.end,a.push({start:m,end:c}),c===i)break;m=await t.findStamp(s,{start:y.lastCommand+1,end:i});let g={start:y.invalidAt??i,end:i};m===void 0&&await Ho(s,g,ME)===
+    void 0?l=g.start:(d=!0,t.skip(i-c))}let p=o>=r.size&&await Zf(s,{start:0,end:r.size})===r.crc,u=!p&&l<r.size,f=!p&&!u;return f&&!d&&c<o&&t.skip(o-c),{name:n,size:o,
+    readable:a,end:c,hasGap:d,isAltered:f,lostBytes:u?r.size-c:0}}var Jr="checksums.json",kE=100,IE=6e4,TE=1e3;function Qf(t){return Ee(P((0,zr.join)(t,Jr)))??{}}async function Zf(t,e,n=0){
     let r=n;for await(let s of dt(t,e))r=(0,zf.crc32)(s,r);return r}async function em(t,e){let n=Qf(t);for(;!e.aborted;){let r=NE(t,e);n=await _E(t,n).catch(()=>n),
-    await Promise.all([r,(0,Ac.setTimeout)(PE,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function _E(t,e){let n={},r=!1;for(let o of(await Ao(t))?.increments??
+    await Promise.all([r,(0,Ac.setTimeout)(kE,void 0,{signal:e,ref:!1}).catch(()=>{})])}}async function _E(t,e){let n={},r=!1;for(let o of(await Ao(t))?.increments??
     []){let i=(0,zr.join)(t,o),a=e[o]??{size:0,crc:0},{size:d}=await w.stat(i);r||=d>a.size,n[o]=d>a.size?{size:d,crc:await Zf(i,{start:a.size,end:d},a.crc)}:a}if(!r)
     return e;let s=await w.open((0,zr.join)(t,Jr),Ec.constants.O_WRONLY|Ec.constants.O_CREAT,432);try{await s.writeFile(we(n).padEnd((await s.stat()).size))}finally{
     await s.close()}return n}async function NE(t,e){let n=new AbortController,r=()=>n.abort(),s=setTimeout(r,IE).unref();e.addEventListener("abort",r);let{signal:o}=n;
@@ -459,32 +459,32 @@ data:
      was written by ${s} (format ${e.version}), which ${n.name} cannot read. Go back to ${s} or newer`}function jE({magic:t,version:e,writer:n},r,s){return n&&Ff(n,
     r)?!0:t==="REDIS"==(r.family==="redis")?e<=Df(r)||$o(r)&&!s:t==="REDIS"&&e<=Fo.fork}var ce="dump.rdb",$E=255,UE=9;async function le(t){let[e,n]=[(0,yn.join)(t,"redis",ae),(0,yn.join)(t,"redis",ce)],r=w.existsSync(n)?{format:"snapshot",path:n}:void 0;
     return r&&w.existsSync(mn(t))?r:(w.existsSync(e)?await w.readdir(e):[]).some(o=>!o.startsWith("temp-"))?{format:"append-only",path:e}:r}async function Ce({format:t,
-    path:e},n,r,s=!1){if(t==="snapshot"){let{replicationId:c,offset:l=0}=Oc(await Et(e,0,Zr))??{},u=c?{replicationId:c,offset:l}:void 0,p={...jf,offset:l};return{base:e,
-    increments:[],position:p,snapshot:u,...await am(e,n,s)}}let o=await Rt(e),i=o.base&&(0,yn.join)(e,o.base),{files:a,...d}=await Jf(e,o.increments,r);return o.fault?
+    path:e},n,r,s=!1){if(t==="snapshot"){let{replicationId:c,offset:l=0}=Oc(await Et(e,0,Zr))??{},p=c?{replicationId:c,offset:l}:void 0,u={...jf,offset:l};return{base:e,
+    increments:[],position:u,snapshot:p,...await am(e,n,s)}}let o=await Rt(e),i=o.base&&(0,yn.join)(e,o.base),{files:a,...d}=await Jf(e,o.increments,r);return o.fault?
     {base:i,increments:a,...d,repair:"shortened",fault:o.fault}:{base:i,increments:a,...d,...i&&await am(i,n,s)}}async function am(t,e,n){let r=(0,yn.basename)(t),{
     size:s}=await w.stat(t);if(s===0)return{fault:`${r} is empty`};let o=Oc(await Et(t,0,Zr)),i=om(e),a=o&&i&&im(r,o,i,n);if(a)return{fault:a,foreign:!0};if(i&&$o(i))
     return{};if(!o)return r.endsWith(".aof")?{}:{fault:`${r} is not an RDB file`};let[d]=await Et(t,Math.max(0,s-UE),1);return d===$E?{}:{fault:`${r} is truncated`}}
     async function He({format:t,path:e}){let n=t==="snapshot"?[""]:(await w.readdir(e)).filter(s=>s.startsWith("appendonly.")),r=[];for(let s of n.sort()){let o=await w.
     stat((0,yn.join)(e,s)).catch(i=>{if(i.code!=="ENOENT")throw i});o&&r.push(`${s}:${o.size}:${Math.floor(o.mtimeMs)}`)}return r.join(" ")}var dm=require("node:crypto"),me=require("node:path");var Mc=/^(replaced|covered|uncompared)-|\.(damaged|incomplete|torn)$/,Go="note.json";async function cm(t,e){let n=(0,me.join)(t,"redis");await Hr((0,me.join)(n,
     ce),(0,me.join)(n,e)),await ve(n)}async function Jn(t,e,n){let r=n??await le(t);if(!r)return;let s=(0,me.join)(t,"redis");for(let i of await w.readdir(s))if(/^replaced-[^.]*$/.
-    test(i)&&await He(Qn((0,me.join)(s,i)))===await He(r)){await ve(s);return}let o=Yo(i=>(0,me.join)(s,e+i));for(let i of await lm(r))await qt(i);return await kc(r,
-    o,!0),o}async function kc(t,e,n,r){let s=r??await gn(t);await Vt(e,async o=>{for(let i of await lm(t))await(n?Hr:w.link)(i,(0,me.join)(o,(0,me.basename)(i)));if(await gn(
+    test(i)&&await He(Qn((0,me.join)(s,i)))===await He(r)){await ve(s);return}let o=Yo(i=>(0,me.join)(s,e+i));for(let i of await lm(r))await qt(i);return await Pc(r,
+    o,!0),o}async function Pc(t,e,n,r){let s=r??await gn(t);await Vt(e,async o=>{for(let i of await lm(t))await(n?Hr:w.link)(i,(0,me.join)(o,(0,me.basename)(i)));if(await gn(
     t)!==s)throw new Error("the server is rewriting its files")}).catch(o=>{if(n||!Br(o))throw o})}async function gn(t){return t?.format!=="snapshot"?t&&fe((0,me.join)(
     t.path,ge)):`${(await w.stat(t.path)).size} ${(await Et(t.path,0,Zr)).toString("latin1")}`}async function lm({format:t,path:e}){if(t==="snapshot")return[e];let{
-    base:n,increments:r}=await Rt(e);return[ge,n??[],r].flat().map(s=>(0,me.join)(e,s))}async function um(t,e){let n=(0,me.join)(t,"redis",e);if((0,me.basename)(e)!==
+    base:n,increments:r}=await Rt(e);return[ge,n??[],r].flat().map(s=>(0,me.join)(e,s))}async function pm(t,e){let n=(0,me.join)(t,"redis",e);if((0,me.basename)(e)!==
     e||!Mc.test(e)||!w.existsSync(n))throw new Error(`There is no kept copy named '${e}'.`);if(e.endsWith(".torn"))throw new Error(`${e} is only the torn end of a f\
     ile, so it cannot be restored.`);return(await w.stat(n)).isDirectory()?Qn(n):{format:"snapshot",path:n}}function Qn(t){let e=(0,me.join)(t,ce);return w.existsSync(
     e)?{format:"snapshot",path:e}:{format:"append-only",path:t}}async function es(t,e,n){let r=(0,me.join)(t,"redis"),s=Yo(o=>(0,me.join)(r,n+o));return await w.rename(
     (0,me.join)(r,e),s),await ve(r),s}async function Ot(t,e){await w.rm(await es(t,e,`temp-${(0,dm.randomUUID)()}.aof`),{recursive:!0,force:!0})}function Yo(t){let e=t(
-    "");for(let n=2;w.existsSync(e);n++)e=t(`-${n}`);return e}var Pc=require("node:fs"),Sn=require("node:path");var Ko="redis.received",WE=512;function vn(t){return Ee(fe((0,Sn.join)(t,Ko)))}async function pm(t,e,n){let r=await w.open((0,Sn.join)(t,Ko),Pc.constants.O_WRONLY|
-    Pc.constants.O_CREAT,432);try{await r.writeFile(we(e).padEnd(WE)),n&&await r.sync()}finally{await r.close()}n&&await ve(t)}async function Xo(t){w.existsSync((0,Sn.join)(
+    "");for(let n=2;w.existsSync(e);n++)e=t(`-${n}`);return e}var kc=require("node:fs"),Sn=require("node:path");var Ko="redis.received",WE=512;function vn(t){return Ee(fe((0,Sn.join)(t,Ko)))}async function um(t,e,n){let r=await w.open((0,Sn.join)(t,Ko),kc.constants.O_WRONLY|
+    kc.constants.O_CREAT,432);try{await r.writeFile(we(e).padEnd(WE)),n&&await r.sync()}finally{await r.close()}n&&await ve(t)}async function Xo(t){w.existsSync((0,Sn.join)(
     t,Ko))&&await Ne((0,Sn.join)(t,Ko),!1)}async function zo(t,e){let n=vn(t);if(!n||!e.base||e.increments.length===0)return;let{base:r,size:s,epoch:o,id:i,offset:a,
-    since:d}=n,c={epoch:o,id:i,offset:a,since:d};if((0,Sn.basename)(e.base)!==r)return{...c,bounds:{min:c.offset}};let l=e.increments.reduce((p,{end:f})=>p+f,(await w.
-    stat(e.base)).size);if(l===s)return c;let u=l>s?{min:c.offset}:{min:0,max:c.offset};return{...c,offset:c.offset+l-s,bounds:u}}var ee=require("node:path");var fm=require("node:fs/promises"),ts=require("node:path");async function mm(t){await bm(t,{files:await Ic(t)})}async function hm(t){let e=(0,ts.join)(t,"redis");await w.rm((0,ts.join)(e,ce),{force:!0});let{bavail:n,bsize:r}=await(0,fm.statfs)(
+    since:d}=n,c={epoch:o,id:i,offset:a,since:d};if((0,Sn.basename)(e.base)!==r)return{...c,bounds:{min:c.offset}};let l=e.increments.reduce((u,{end:f})=>u+f,(await w.
+    stat(e.base)).size);if(l===s)return c;let p=l>s?{min:c.offset}:{min:0,max:c.offset};return{...c,offset:c.offset+l-s,bounds:p}}var ee=require("node:path");var fm=require("node:fs/promises"),ts=require("node:path");async function mm(t){await bm(t,{files:await Ic(t)})}async function hm(t){let e=(0,ts.join)(t,"redis");await w.rm((0,ts.join)(e,ce),{force:!0});let{bavail:n,bsize:r}=await(0,fm.statfs)(
     e);return n*r}function ym(t,e){return bm(t,{reason:e})}async function gm(t){w.existsSync(Vr(t))&&await Ne(Vr(t),!1)}async function Sm(t,e){let{files:n,reason:r}=wm(
     t);if(!n)return{whyNoSnapshot:r};if(n!==await Ic(t).catch(()=>""))return{whyNoSnapshot:"the data files have changed since the server stopped"};let{fault:s,snapshot:o}=await Ce(
     Tc(t),e);return s===void 0?{snapshot:o}:{whyNoSnapshot:"this engine cannot read the snapshot"}}async function vm(t,e){let{files:n}=wm(t),r=Tc(t);if(!(!n||!w.existsSync(
-    r.path))&&!(!e&&n===await Ic(t).catch(()=>"")))return Jn(t,"replaced-last-snapshot",r)}function wm(t){return Ee(k(Vr(t)))??{}}function bm(t,e){return z(Vr(t),we(
+    r.path))&&!(!e&&n===await Ic(t).catch(()=>"")))return Jn(t,"replaced-last-snapshot",r)}function wm(t){return Ee(P(Vr(t)))??{}}function bm(t,e){return z(Vr(t),we(
     e))}async function Ic(t){let e=await He({format:"append-only",path:(0,ts.join)(t,"redis",ae)});return`${await He(Tc(t))} ${e}`}function Tc(t){return{format:"sna\
     pshot",path:(0,ts.join)(t,"redis",ce)}}function Jo(t){let e=t?.writer;return e?.role==="standby"&&!e.migration?e.follows:void 0}async function ns(t,e){let n=vn(t)?.markId;if(n===void 0||e?.format!=="\
     append-only")return;let{position:r}=await Ce(e,"",n);return r.epoch>0?r:void 0}var BE=65536,HE=/^temp-.*\.(rdb|aof|manifest)$/,VE=8*2**20,Qo=`${ae}.salvaged`,Rm=`${ce}.superseded`,wn="appendonly.aof.1.base.rdb",bn="appendonly.aof.1.incr.ao\
@@ -492,13 +492,13 @@ data:
     this.dir,ae)}dataDir;persistent;snapshots;log;aofDir;dir;inspected;async ensureWritable(){await _c(this.dir)}async inspect(e,n,r){await this.removeLeftovers();let{
     checked:s,...o}=await this.check(e,n,r),{fault:i,repair:a}=o.data;if(this.inspected=o.fingerprint,s&&a&&!i&&await this.removeTornTails(s,a),!s||this.snapshots||
     s.base===(0,ee.join)(this.dir,ce))return o;let d=await vm(this.dataDir,i!==void 0&&!o.data.foreign);d&&this.log(S("files-kept",{folder:d}));let c=s.base&&!i?(await w.
-    stat(s.base)).size:0,l=s.increments.reduce((u,{size:p})=>u+p,c)>=VE||void 0;return{...o,data:{...o.data,isLarge:l,...await Sm(this.dataDir,e)}}}async read(e,n,r){
+    stat(s.base)).size:0,l=s.increments.reduce((p,{size:u})=>p+u,c)>=VE||void 0;return{...o,data:{...o.data,isLarge:l,...await Sm(this.dataDir,e)}}}async read(e,n,r){
     let s=(0,ee.join)(this.aofDir,ge);for(;;){let o=fe(s),i=this.check(e,n,r);if(await Promise.allSettled([i]),fe(s)===o)return i}}async prepareStart(e,n,r=!1){if(!this.
     persistent)return[];await gm(this.dataDir);let s=(0,ee.join)(this.dir,Qo),o=w.existsSync(s),i=await le(this.dataDir);i?.format!=="append-only"&&await w.rm(this.
     aofDir,{recursive:!0,force:!0});let a=i&&e.fault!==void 0&&await He(i)===this.inspected,d=e.there&&e.fault===void 0;i&&(o||a)?await this.setAside(i,e.there):i?.
     format==="snapshot"&&(!this.snapshots||r)&&d&&await this.convertSnapshot(i.path),o&&(await w.rename(s,this.aofDir),await ve(this.dir),this.log(S("data-salvaged",
-    {files:this.aofDir})));let c=!this.snapshots||w.existsSync(this.aofDir),l=mn(this.dataDir);w.existsSync(l)===c&&await Ne(l,!c);let u=(0,ee.join)(this.dir,ce);return n&&
-    !o?((n==="nothing"||!e.snapshot)&&await w.rm(u,{force:!0}),["appendonly no"]):this.isConverting?(w.existsSync(u)&&await w.rename(u,(0,ee.join)(this.dir,Rm)),["a\
+    {files:this.aofDir})));let c=!this.snapshots||w.existsSync(this.aofDir),l=mn(this.dataDir);w.existsSync(l)===c&&await Ne(l,!c);let p=(0,ee.join)(this.dir,ce);return n&&
+    !o?((n==="nothing"||!e.snapshot)&&await w.rm(p,{force:!0}),["appendonly no"]):this.isConverting?(w.existsSync(p)&&await w.rename(p,(0,ee.join)(this.dir,Rm)),["a\
     ppendonly yes"]):[]}get isConverting(){return this.snapshots&&!w.existsSync(mn(this.dataDir))&&w.existsSync(this.aofDir)}get hasSnapshot(){return w.existsSync((0,ee.join)(
     this.dir,ce))}async finishConversion(){await ve(this.dir),await Ne(mn(this.dataDir),!0);for(let e of[ae,Rm])await w.rm((0,ee.join)(this.dir,e),{recursive:!0,force:!0});
     this.log(S("data-converted",{from:ae,to:ce}))}damagedSource(){return[{format:"append-only",path:`${this.aofDir}.damaged`},{format:"snapshot",path:(0,ee.join)(this.
@@ -506,9 +506,9 @@ data:
     return;let n=e.path.replace(/\.damaged$/,"");return await w.rm(this.aofDir,{recursive:!0,force:!0}),await w.rename(e.path,n),await ve(this.dir),n}async check(e,n,r){
     let s=w.existsSync(We(this.dataDir,"incomplete")),o=this.persistent?await le(this.dataDir):void 0;if(!o)return{data:{there:!1,position:Kr,...await this.checkSetAside(
     r)},fingerprint:""};let i=await He(o),a=n&&(n.fingerprint??i)===i,d=await Ce(o,e,r,a),c=`the data files could not be loaded (exit status ${n?.status}; see the l\
-    og of the redis container)`,{foreign:l,fault:u=a?c:void 0}=d,p=o.format==="append-only"?fe(We(this.dataDir,"outdated")):void 0,f=Vn(d.base&&(0,ee.basename)(d.base))>
-    Vn(p),m=p!==void 0&&!f?!0:void 0,y=f||!s,g=y?d.position:Kr,v=this.repairOf(o,d),A=o.format==="snapshot"||void 0,b={there:y,position:g,isSnapshot:A,outdated:m,repair:v,
-    fault:u,foreign:l,...!y&&await this.checkSetAside(r)},E=y?await zo(this.dataDir,d):void 0,M=E&&{...E,sourceMark:await ns(this.dataDir,o)};return{data:{...b,...M&&
+    og of the redis container)`,{foreign:l,fault:p=a?c:void 0}=d,u=o.format==="append-only"?fe(We(this.dataDir,"outdated")):void 0,f=Vn(d.base&&(0,ee.basename)(d.base))>
+    Vn(u),m=u!==void 0&&!f?!0:void 0,y=f||!s,g=y?d.position:Kr,v=this.repairOf(o,d),A=o.format==="snapshot"||void 0,b={there:y,position:g,isSnapshot:A,outdated:m,repair:v,
+    fault:p,foreign:l,...!y&&await this.checkSetAside(r)},E=y?await zo(this.dataDir,d):void 0,M=E&&{...E,sourceMark:await ns(this.dataDir,o)};return{data:{...b,...M&&
     {received:M}},fingerprint:i,checked:d}}async checkSetAside(e){let n=this.damagedSource();return n?{isSetAside:!0,outdated:!0,position:(await Ce(n,"",e)).position}:
     {}}repairOf({format:e},{repair:n}){if(e==="snapshot"&&!this.snapshots&&!w.existsSync(mn(this.dataDir)))return"shortened";let r=fe(fn(this.dataDir));return r===void 0?
     n:r==="torn"?n??r:"shortened"}async removeTornTails({increments:e},n){await z(fn(this.dataDir),n);for(let{name:r,size:s,end:o,lostBytes:i}of e){if(o===s&&i===0)
@@ -529,13 +529,13 @@ data:
     The ${e.keys===void 0?"data":qE(e.keys)} of ${e.name} cannot be replaced, because ${n}.`}function qE(t){return t===1?"1 key":`${t} keys`}function h(t,e,n=GE){return{memory:t,orders:[],needs:n,why:e}}var GE={};function ss(t,e,n){if(t.position?.epoch!==0)return;let r=e.find(({position:s})=>s&&(s.epoch>0||s.isUnreadable));if(r){let s={name:`server ${t.ordinal}`,keys:0};
     return`${ti({kept:s,destroyed:{name:`server ${r.ordinal}`}})} Promote server ${r.ordinal} instead.`}return n?void 0:"This server has no usable data. Promote a s\
     erver that has data."}function Rn(t){let e=xt(t);return e?!e.isStaged||t.server.state==="waiting":t.promoteOrdered}function xm(t){if(x(t))return t.override?t.plan.
-    ordinal:P(t).find(({hasOverride:e})=>e)?.ordinal}function Om(t,e){if(!Rn(t))return!1;if(xt(t)?.loadsCopy)return!e.position?.stream;if(km(t,e)!==void 0)return!1;
-    if(t.override?.loadsCopy)return!0;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.position?.epoch!==0||!P(t).some(n)}function Mm(t,e){let n=t.
-    promoteOrdered&&!e.isPreparing?km(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");let r=[S("order-refused",{order:"promote"},n)];return{...h(
-    void 0,n),orders:[{do:"forget-promote"}],log:r}}function km(t,e){return ss(e,P(t),t.override?.acceptsEmpty||!x(t))}var Nc=3e4,YE=36e4;function Ve(t){return(0,Pm.join)(t,"override.json")}function Im(t,e){return Ln(Ve(t),we(e))}var ni=class{constructor(e,n,r){this.settings=e;this.
-    log=n;this.onClosed=r}settings;log;onClosed;request;restartedAt=0;poll(){let e=this.request;this.request=Ee(k(Ve(this.settings.runDir))),e&&!this.request&&this.
+    ordinal:k(t).find(({hasOverride:e})=>e)?.ordinal}function Om(t,e){if(!Rn(t))return!1;if(xt(t)?.loadsCopy)return!e.position?.stream;if(Pm(t,e)!==void 0)return!1;
+    if(t.override?.loadsCopy)return!0;let n=({position:r,server:s})=>!r&&s!=="recovering"&&s!=="down";return e.position?.epoch!==0||!k(t).some(n)}function Mm(t,e){let n=t.
+    promoteOrdered&&!e.isPreparing?Pm(t,e):void 0;if(n===void 0)return h(void 0,"no request is refused");let r=[S("order-refused",{order:"promote"},n)];return{...h(
+    void 0,n),orders:[{do:"forget-promote"}],log:r}}function Pm(t,e){return ss(e,k(t),t.override?.acceptsEmpty||!x(t))}var Nc=3e4,YE=36e4;function Ve(t){return(0,km.join)(t,"override.json")}function Im(t,e){return Ln(Ve(t),we(e))}var ni=class{constructor(e,n,r){this.settings=e;this.
+    log=n;this.onClosed=r}settings;log;onClosed;request;restartedAt=0;poll(){let e=this.request;this.request=Ee(P(Ve(this.settings.runDir))),e&&!this.request&&this.
     onClosed(),!e&&this.request&&this.log(S("promote",{},"An operator has chosen this server."))}review(e,n,r=Date.now()){let{request:s,settings:o}=this;if(!s||!n)return;
-    let i=[n,...Y(e)].map(({term:u})=>u),a=({epoch:u,master:p,isWritable:f})=>f&&p!==void 0&&u>s.epoch,d=[e.epochRecord?.term??n.term,...i].find(a)?.master;if(d===n.
+    let i=[n,...Y(e)].map(({term:p})=>p),a=({epoch:p,master:u,isWritable:f})=>f&&u!==void 0&&p>s.epoch,d=[e.epochRecord?.term??n.term,...i].find(a)?.master;if(d===n.
     ordinal)return this.close();if(d!==void 0)return this.close(`Server ${d} has become the master.`);let l=n.isPreparing&&n.ballot.isWritable?void 0:this.whyObsolete(
     s,e,n,r);return l?this.close(l):{...s,isStaged:rs(o.dataDir)}}whyObsolete(e,n,r,s){let o=[...n.agents.keys()].find(c=>!e.agents.includes(c));if(o!==void 0)return`\
     Server ${o} has returned.`;let i=x(n)?void 0:R(n);return i&&i.replicationId!==e.replicationId?"The server has restarted or synced.":(e.loadsCopy&&r.server==="do\
@@ -547,19 +547,19 @@ data:
     `).filter(c=>c!=="").join(`
     `)}
     `}var re={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};var Fc=1;function _m(t){return Cc("redis.conf",t.template,{...Cm("redis",t),...Dc("replication",t.login),"announced-port":t.relay?.port??t.port,"relay-socket":t.
-    relay&&kt(t.relay.socket),"busy-reply-ms":t.busyReplyMs,"pid-file":kt(t.pidFile),"load-directives":t.loadDirectives??[],"closed-port":Fc})}function Nm(t){let{masterName:e,
+    relay&&Pt(t.relay.socket),"busy-reply-ms":t.busyReplyMs,"pid-file":Pt(t.pidFile),"load-directives":t.loadDirectives??[],"closed-port":Fc})}function Nm(t){let{masterName:e,
     port:n,redisPort:r,me:s,master:o,servers:i,sentinels:a,sentinelIds:d,downAfter:c}=t,l=Cc("sentinel.conf",t.template,{...Cm("sentinel",t),...Dc("peer",t.sentinelLogin),
-    ...Dc("server",t.serverLogin),"announced-port":n,"gateway-socket":kt(t.socket),"sentinel-id":d[a.indexOf(s)],"master-address":o,"master-port":r,"config-epoch":t.
-    configEpoch,"leader-epoch":t.leaderEpoch,"current-epoch":t.currentEpoch,"known-replicas":i.filter(u=>u!==o).map(u=>`sentinel known-replica ${e} ${u} ${r}`),"kno\
-    wn-sentinels":a.flatMap((u,p)=>u===s?[]:`sentinel known-sentinel ${e} ${u} ${n} ${d[p]}`)});return c===void 0?l:`${l}sentinel down-after-milliseconds ${e} ${c}
+    ...Dc("server",t.serverLogin),"announced-port":n,"gateway-socket":Pt(t.socket),"sentinel-id":d[a.indexOf(s)],"master-address":o,"master-port":r,"config-epoch":t.
+    configEpoch,"leader-epoch":t.leaderEpoch,"current-epoch":t.currentEpoch,"known-replicas":i.filter(p=>p!==o).map(p=>`sentinel known-replica ${e} ${p} ${r}`),"kno\
+    wn-sentinels":a.flatMap((p,u)=>p===s?[]:`sentinel known-sentinel ${e} ${p} ${n} ${d[u]}`)});return c===void 0?l:`${l}sentinel down-after-milliseconds ${e} ${c}
     `}function ri(...t){return(0,Tm.createHash)("sha1").update(t.join("/")).digest("hex")}function si(t,e){let n,r={configEpoch:0,leaderEpoch:0,currentEpoch:0};for(let s of(t??
     "").split(`
     `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r.currentEpoch=Lc(a[0]):i==="config-epoch"&&a[0]===
     e?r.configEpoch=Lc(a[1]):i==="leader-epoch"&&a[0]===e&&(r.leaderEpoch=Lc(a[1])))}return{master:n,...r}}function Lc(t){return t!==void 0&&/^\d+$/.test(t)&&Number(
-    t)<Dn(Date.now())?Number(t):0}function Dc(t,{user:e,password:n}){return{[`${t}-user`]:e,[`${t}-password`]:kt(n)}}function Cm(t,e){let{bind:n,port:r,dir:s,me:o,auth:i,
-    tls:a}=e;return{"bind-addresses":n,...a?XE(t,r,a):{port:r},"own-address":o,"data-directory":kt(s),password:i.password===void 0?void 0:kt(i.password),"acl-users":i.
-    userLines}}function XE(t,e,n){let r=n.transition?.[t],s=Object.entries(jc(n.dir)).map(([o,i])=>[o,kt(i)]);return{port:r?.plain,"tls-port":r?.tls??e,...Object.fromEntries(
-    s)}}function jc(t){return{"tls-cert-file":`${t}/${re.cert}`,"tls-key-file":`${t}/${re.key}`,"tls-ca-cert-file":`${t}/${re.ca}`}}function kt(t){return`"${t.replace(
+    t)<Dn(Date.now())?Number(t):0}function Dc(t,{user:e,password:n}){return{[`${t}-user`]:e,[`${t}-password`]:Pt(n)}}function Cm(t,e){let{bind:n,port:r,dir:s,me:o,auth:i,
+    tls:a}=e;return{"bind-addresses":n,...a?XE(t,r,a):{port:r},"own-address":o,"data-directory":Pt(s),password:i.password===void 0?void 0:Pt(i.password),"acl-users":i.
+    userLines}}function XE(t,e,n){let r=n.transition?.[t],s=Object.entries(jc(n.dir)).map(([o,i])=>[o,Pt(i)]);return{port:r?.plain,"tls-port":r?.tls??e,...Object.fromEntries(
+    s)}}function jc(t){return{"tls-cert-file":`${t}/${re.cert}`,"tls-key-file":`${t}/${re.key}`,"tls-ca-cert-file":`${t}/${re.ca}`}}function Pt(t){return`"${t.replace(
     /[\\"]/g,"\\$&")}"`}var Lm={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","latency-tracking":"yes",
     "maxmemory-policy":"noeviction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","rep\
     l-backlog-ttl":"3600"},er="propagation-error-behavior";function oi(t){return t?"ignore":"panic-on-replicas"}function Dm(t){return t===er||Object.hasOwn(Lm,t)}var Fm="\
@@ -567,33 +567,33 @@ data:
     return e}function $m(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;for(let[,s="",o=""]of t.matchAll(r))
     n.set(s,o);return n}function os(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var $c="agent:local",zE="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",JE=["+ping","+psync","+replconf"],QE="replica:backing-off",Hm="lo\
     cal-password",Um=3e3,Wm=["CLIENT","KILL","TYPE","normal","SKIPME","yes"];function Vm(t){let e=(0,Bm.randomBytes)(24).toString("hex");return B((0,Uc.join)(t,Hm),
-    e),`user ${$c} on #${je(e)} ${zE}`}var ii=class{constructor(e,n){this.context=e;this.currentLogin=n;let{local:r,passwordsDir:s}=e.settings;this.link=new Ie({...un(
-    e,r,"role"),keys:{user:$c,get used(){return k((0,Uc.join)(s,Hm))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;currentLogin;link;changes=0;usedLogin;loadEndedOn;get isLoginOutdated(){
+    e),`user ${$c} on #${je(e)} ${zE}`}var ii=class{constructor(e,n){this.context=e;this.currentLogin=n;let{local:r,passwordsDir:s}=e.settings;this.link=new Ie({...pn(
+    e,r,"role"),keys:{user:$c,get used(){return P((0,Uc.join)(s,Hm))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;currentLogin;link;changes=0;usedLogin;loadEndedOn;get isLoginOutdated(){
     let{epoch:e,requiredLineage:n}=this.currentLogin();return this.usedLogin?.epoch===e&&this.usedLogin.requiredLineage!==n}setRole({role:e,master:n,wasMaster:r},s){
     let{plan:o,settings:i}=this.context,a=r?[Wm]:[],{epoch:d}=this.currentLogin(),c=o.isDurable?[]:[this.login({epoch:d})];if(this.usedLogin=e.kind==="follower"?this.
     currentLogin():void 0,e.kind==="sealed"){let l=["ACL","DELUSER",...this.replicaUsers(d)];this.send(e.staysMaster?[l]:[l,...c,this.detach(),...a],s)}else if(e.kind===
-    "leader"){let l=r?[this.detach(),Wm]:[],p=[...this.replicaUsers(e.epoch),...this.replicaUsers("any")].map(f=>this.admitReplicas(f));this.send([...p,...e.isWritable?
-    [...c,["REPLICAOF","NO","ONE"]]:l],s)}else{let l=o.isDurable?[]:this.replicaUsers("any").map(u=>this.admitReplicas(u));this.send([...l,this.login(e),["REPLICAOF",
+    "leader"){let l=r?[this.detach(),Wm]:[],u=[...this.replicaUsers(e.epoch),...this.replicaUsers("any")].map(f=>this.admitReplicas(f));this.send([...u,...e.isWritable?
+    [...c,["REPLICAOF","NO","ONE"]]:l],s)}else{let l=o.isDurable?[]:this.replicaUsers("any").map(p=>this.admitReplicas(p));this.send([...l,this.login(e),["REPLICAOF",
     n,String(i.serverPort)],...a],s,e.skipsRejected)}}async setFeeder({feeder:e},n,r){if(!e)return this.send([this.detach()],r);let s=++this.changes;if(!await n()||
     s!==this.changes)return r("refused");let{user:o,password:i}=oe("replication",this.context.passwords.used),a=["CONFIG","SET","masteruser",o,"masterauth",i];this.
-    send([a,["REPLICAOF",e.host,String(e.port)]],r)}login({epoch:e,isHeld:n}){let{plan:r,passwords:s}=this.context,o=pe(s.used,"replication"),i=this.replicaUser(r.isDurable?
+    send([a,["REPLICAOF",e.host,String(e.port)]],r)}login({epoch:e,isHeld:n}){let{plan:r,passwords:s}=this.context,o=ue(s.used,"replication"),i=this.replicaUser(r.isDurable?
     e:"any",this.currentLogin().requiredLineage);return["CONFIG","SET","masteruser",n?QE:i,"masterauth",o]}replicaUser(e,n){let{namespace:r,topology:s}=this.context.
     settings;return`replica:epoch-${e}:${r}/${s}${n?`:${n}`:""}`}replicaUsers(e){return[this.replicaUser(e,this.currentLogin().lineage),this.replicaUser(e)]}detach(){
-    return["REPLICAOF",this.context.plan.me,String(Fc)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(o=>o?`#${je(pe(o,"replication"))}`:
+    return["REPLICAOF",this.context.plan.me,String(Fc)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(o=>o?`#${je(ue(o,"replication"))}`:
     []);return["ACL","SETUSER",e,"on","resetpass",...s,...JE]}send(e,n,r=!1){this.changes++;let s=["CONFIG","SET",er,oi(r)],o=[["CLIENT","KILL","USER",$c,"SKIPME","\
     yes"],s,...e],i=e.some(([a])=>a==="REPLICAOF");this.link.runAll(o,Um).then(a=>a&&(!i||this.endLoad())).then(a=>n(a?"done":"failed"))}async endLoad(){let e=this.
     link.connectedSince;if(e===void 0)return!1;if(e===this.loadEndedOn)return!0;let n=await this.link.runAll([this.context.accounts.afterLoadCommand()],Um);return n&&
     (this.loadEndedOn=e),n}};var ZE=500;function Gm(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return h(ai,"the server is not waiting to start");let{startedAt:i=-1/0}=e;if(i>=
     r.since&&s-i<5e3)return{...h(e,"start requested"),again:100};if(o.there&&o.foreign)return h(ai,`${o.fault}`);let a=n&&!xt(t)?eA(t,n):void 0,d=o.there&&o.fault!==
     void 0&&n?.choice?.position.epoch!==0;if(!n||!(dn(n)&&!d||a!==void 0||!x(t)))return{...h(ai,Wc,{servers:200,sentinels:200}),again:200};let c=T(t.servers.get(a??
-    ""),s-j);if(a!==void 0&&o.snapshot&&!c&&s-r.since<ZE)return{...h(ai,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:u}=a===void 0?{}:
-    nA(t,c),p=ft(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];p.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,
-    movedAside:o.fault&&`damaged-file (${o.fault})`},m=[dn(n)?S("start-master",f):S("start-replica",{master:a,...f})];return u!==void 0&&m.push(S("full-sync-needed",
-    {},u)),{...h({startedAt:s,substitute:l},"starting the server"),orders:p,log:m}}var Wc="there is no master yet",ai={};function eA(t,e){let n=cn(e)?.master,r=C(t,
+    ""),s-j);if(a!==void 0&&o.snapshot&&!c&&s-r.since<ZE)return{...h(ai,"querying the master",{servers:200}),again:100};let{substitute:l,whyFullSync:p}=a===void 0?{}:
+    nA(t,c),u=ft(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];u.push({do:"start-server",setAside:o.fault!==void 0,substitute:l});let f={epoch:n.ballot.epoch,loads:l,
+    movedAside:o.fault&&`damaged-file (${o.fault})`},m=[dn(n)?S("start-master",f):S("start-replica",{master:a,...f})];return p!==void 0&&m.push(S("full-sync-needed",
+    {},p)),{...h({startedAt:s,substitute:l},"starting the server"),orders:u,log:m}}var Wc="there is no master yet",ai={};function eA(t,e){let n=cn(e)?.master,r=C(t,
     n);if(r===void 0||n===e.ordinal)return;let s=T(t.servers.get(r),t.now-j);return L(t,n)?.isLeading||s?.role==="master"?r:void 0}var tA=1e3,qm=50,Bc="the replica \
     had skipped a replicated command";function Ym(t,e){let n=R(t);return x(t)?n?.role==="master"?"the server stopped as the master":!n?.isOnDisk||n.loading||n.syncing||
     n.streamOffset===void 0?"the server stopped before it had synced and written its AOF, or its AOF was disabled":t.divergedRun===t.server.run?"a client had made t\
-    he replica writable":e?.skipped?Bc:P(t).some(({server:s,canServe:o})=>s==="running"&&o)?void 0:"no other server kept running":"the topology was read-only"}function nA(t,e){
+    he replica writable":e?.skipped?Bc:k(t).some(({server:s,canServe:o})=>s==="running"&&o)?void 0:"no other server kept running":"the topology was read-only"}function nA(t,e){
     let{snapshot:n,whyNoSnapshot:r,isLarge:s}=t.data;if(!x(t)||!ft(t))return{};let o=r;return n&&e&&([e.replicationId,e.previousId].includes(n.replicationId)?n.offset+
     1<(e.backlogStart??1/0)&&(o="the master's backlog no longer has the missed writes. Raise replicationBacklog"):o="the master has restarted, or has changed more t\
     han once, since the snapshot"),n&&o===void 0?{substitute:"snapshot"}:{substitute:s?"nothing":void 0,whyFullSync:o}}function is(t,e){return e!==void 0&&et(t)&&R(
@@ -611,15 +611,15 @@ data:
     return"hash fields have TTLs, and Redis can lose late changes to such fields";let r=Q(String(n.reply)),s=await hm(this.context.settings.dataDir),[o,i]=[Number(r.
     get("used_memory"))/Xm,s/Xm];if(i<o)return`a snapshot needs up to ${Math.ceil(o)} MiB, but the volume has ${Math.floor(i)} MiB free. Enlarge the volume`;let a=await this.
     send(["CONFIG","SET","shutdown-on-sigterm","save"]);if(a.kind!=="reply")return`CONFIG SET failed: ${he(a)}`;this.requestedToken=e}async send(e){return this.servers.
-    link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var tr=require("node:crypto"),Zm=require("node:events"),pi=require("node:net"),eh=require("node:tls");var Jm=require("node:tls"),sA=22,oA=4e3;function li(t,e,n){let r=setTimeout(()=>t.destroy(),oA).unref();t.on("error",()=>{}),t.once("data",s=>{clearTimeout(r),t.
-    pause().unshift(s);let o=s[0]===sA,i=o?new Jm.TLSSocket(t,{isServer:!0,secureContext:e}):t.resume();n(i,o)})}var iA=200,aA=4e3,dA=16384,th=256,Qm=16,cA=/^[0-9a-f]{32}$/,ui=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new J(At);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){
-    this.server=(0,pi.createServer)({noDelay:!0},n=>this.accept(n)),this.server.maxConnections=th,await(0,Zm.once)(this.server.listen({port:this.props.port,host:e}),
+    link(this.context.plan.me)?.request(e)??{kind:"silent",afterMs:0}}};var tr=require("node:crypto"),Zm=require("node:events"),ui=require("node:net"),eh=require("node:tls");var Jm=require("node:tls"),sA=22,oA=4e3;function li(t,e,n){let r=setTimeout(()=>t.destroy(),oA).unref();t.on("error",()=>{}),t.once("data",s=>{clearTimeout(r),t.
+    pause().unshift(s);let o=s[0]===sA,i=o?new Jm.TLSSocket(t,{isServer:!0,secureContext:e}):t.resume();n(i,o)})}var iA=200,aA=4e3,dA=16384,th=256,Qm=16,cA=/^[0-9a-f]{32}$/,pi=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new J(At);extraHeartbeat;payload="";isClosed=!1;server;async listen(e){
+    this.server=(0,ui.createServer)({noDelay:!0},n=>this.accept(n)),this.server.maxConnections=th,await(0,Zm.once)(this.server.listen({port:this.props.port,host:e}),
     "listening")}start(){for(let e of this.props.hosts.keys())this.dial(e)}tick(e){if(this.heartbeats.startIfDue(e)){for(let n of this.sessions)n.heartbeat();this.extraHeartbeat?.
     refresh()}return this.heartbeats.due}publish(e){this.payload=JSON.stringify(e),e.isLeading&&this.props.detectsNodeLoss?this.extraHeartbeat??=setTimeout(()=>this.
     broadcast(""),Co).unref():(clearTimeout(this.extraHeartbeat),this.extraHeartbeat=void 0),this.broadcast(this.payload)}close(){this.isClosed=!0,clearTimeout(this.
     extraHeartbeat),this.server?.close();for(let{socket:e}of this.sessions)e.destroy()}broadcast(e){for(let n of this.sessions)n.send(e)}accept(e){let{tls:n}=this.props;
     if(!n){this.open(e);return}li(e,n.context(),(r,s)=>{this.isClosed||!(s||n.acceptsPlaintext)?r.destroy():this.open(r)})}dial(e){if(this.isClosed)return;let n={host:this.
-    props.hosts[e],port:this.props.port},r=this.props.tls?.optionsFor(e),s=(r?(0,eh.connect)({...n,...r}):(0,pi.connect)(n)).setNoDelay(),o=setTimeout(()=>s.connecting&&
+    props.hosts[e],port:this.props.port},r=this.props.tls?.optionsFor(e),s=(r?(0,eh.connect)({...n,...r}):(0,ui.connect)(n)).setNoDelay(),o=setTimeout(()=>s.connecting&&
     s.destroy(),jr).unref();s.once("close",()=>{clearTimeout(o),setTimeout(()=>this.dial(e),iA).unref()}),this.open(s,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new Hc(
     e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=lA(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
     o.ordinal,i),r.onReport(o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},
@@ -642,12 +642,12 @@ data:
     let n=Object.keys({...t,...e,...t.migration,...e?.migration});return JSON.stringify(t,n)===JSON.stringify(e,n)}function ht(t){let e=t.flatMap(n=>n?.writer??[]);
     return e.find(n=>e.every(r=>Vc(n,r)>=0))}function sh(t,e){return t.version===(e?.version??0)+1&&t.term>=(e?.term??0)}function oh(t){let{version:e,role:n,term:r,
     pair:s,migration:o}=t;return n==="active"?{...t,version:e+1}:{version:e+1,role:"active",term:r+1,pair:s,migration:o,isForced:!0}}function En(t){return t?.pair!==
-    void 0}function uA({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function qc(t){return t&&t.role!=="active"&&uA(t)?t.migration?.external:void 0}var Yt="/incarnation",An="x-signature",as=8192,fi=["new","receiving","promoting","active"],mi="A restore is replacing the topology's data. If it was interrupted\
+    void 0}function pA({term:t,migration:e}){return e!==void 0&&t>e.startTerm}function qc(t){return t&&t.role!=="active"&&pA(t)?t.migration?.external:void 0}var Yt="/incarnation",An="x-signature",as=8192,fi=["new","receiving","promoting","active"],mi="A restore is replacing the topology's data. If it was interrupted\
     , run 'cdkrs restore' again.";function q(t){let{phase:e,load:n,writer:r}=t??{};if(e!=="receiving"||!n?.replaces)return!1;let s=n.replaces.writer;return!r||r.role===
     "active"||s!==void 0&&Vc(r,s)<=0}var ih="The nonce is stale: another order was accepted, or the agent has restarted.";var dh=require("node:events"),ds=require("node:http");function ah(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
-    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var pA=128,hi=5e3,fA=15e3,mA=8192,hA=/^(::ffff:)?127\.|^::1$/;async function ch(t){let e={maxHeaderSize:mA,connectionsCheckingInterval:2*hi},n=(0,ds.createServer)(
+    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var uA=128,hi=5e3,fA=15e3,mA=8192,hA=/^(::ffff:)?127\.|^::1$/;async function ch(t){let e={maxHeaderSize:mA,connectionsCheckingInterval:2*hi},n=(0,ds.createServer)(
     e,async(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=await gA(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&SA(s,a)});return t.certificate&&
-    yA(n,t.certificate),ah(n,pA,r=>r.timeout===0),n.headersTimeout=hi,n.requestTimeout=hi,n.timeout=hi,await(0,dh.once)(n.listen({port:t.port,host:t.host}),"listeni\
+    yA(n,t.certificate),ah(n,uA,r=>r.timeout===0),n.headersTimeout=hi,n.requestTimeout=hi,n.timeout=hi,await(0,dh.once)(n.listen({port:t.port,host:t.host}),"listeni\
     ng"),n.on("error",()=>{}),n}function yA(t,e){let[n]=t.listeners("connection"),r=s=>n?.call(t,s);t.removeAllListeners("connection").on("connection",s=>{let o=e();
     o?li(s,o,r):r(s)})}function gA({get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(fA),
     e[r.path]?.(r);if(s==="POST"&&n)return[o.remoteAddress,o.localAddress].every((d="")=>hA.test(d))?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted \
@@ -659,43 +659,43 @@ data:
     function nr(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function cs(t,e){let n=()=>co(t).setTimeout(e.timeout??0);return(0,ds.request)(
     {host:t.host,port:t.port,...e,createConnection:n})}function tt(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(new Error(`the request to ${t.host} \
     timed out`))),t.on("error",r).on("response",n).end(e)})}async function ls(t,e=Number.POSITIVE_INFINITY){let n=[],r=0;for await(let s of t){if(r+=s.length,r>e)throw new Error(`the file is larger than ${e} bytes`);n.push(
-    s)}return Buffer.concat(n).toString()}async function rr(t){return ls(await tt((0,ds.request)(t)))}var uh=require("node:path");function ph(t,e){return hc(us(t),e)}async function fh(t,e){let n=us(t);await Cf(n).catch(()=>!1)&&e(S("state-repaired",{files:n}))}function us(t){return(0,uh.join)(
-    t,"incarnation.json")}var Pt=/^[\w-]{1,64}$/,vA=/^[\w.:-]{1,253}$/,mh=/^replaced-\w{1,32}\.rdb$/,wA=["loading","complete","failed"],hh=1e8,bA=2*as+1024;async function ps(t){let e=Buffer.
+    s)}return Buffer.concat(n).toString()}async function rr(t){return ls(await tt((0,ds.request)(t)))}var ph=require("node:path");function uh(t,e){return hc(ps(t),e)}async function fh(t,e){let n=ps(t);await Cf(n).catch(()=>!1)&&e(S("state-repaired",{files:n}))}function ps(t){return(0,ph.join)(
+    t,"incarnation.json")}var kt=/^[\w-]{1,64}$/,vA=/^[\w.:-]{1,253}$/,mh=/^replaced-\w{1,32}\.rdb$/,wA=["loading","complete","failed"],hh=1e8,bA=2*as+1024;async function us(t){let e=Buffer.
     alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>bA)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
-    parse(n)}}function yh(t){let e=It(t),n={id:ue(e,"id",Pt),nonce:ue(e,"nonce")},r=fs(e,"order",["attach","record","promote","writer","allow-start","restore","repl\
-    ace"]);if(r==="writer")return{...n,order:r,writer:Yc(e.writer)};if(r==="allow-start")return{...n,order:r};if(r==="restore")return{...n,order:r,source:ue(e,"sour\
-    ce"),keys:Le(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:ue(e,"file",mh);return{...n,order:r,keys:Le(e,"keys",0),file:o}}if(r==="record")return{
-    ...n,order:r,load:Sh(e.load)};if(r==="promote")return{...n,order:r,offset:Le(e,"offset",0)};let s={host:ue(e,"host",vA),port:Le(e,"port",1,65535)};return{...n,order:r,
-    ...s,source:ue(e,"source"),discard:e.discard===!0}}function Gc(t){let e=It(t);return{phase:fs(e,"phase",fi),...e.id!==void 0&&{id:ue(e,"id",Pt)},...e.load!==void 0&&
+    parse(n)}}function yh(t){let e=It(t),n={id:pe(e,"id",kt),nonce:pe(e,"nonce")},r=fs(e,"order",["attach","record","promote","writer","allow-start","restore","repl\
+    ace"]);if(r==="writer")return{...n,order:r,writer:Yc(e.writer)};if(r==="allow-start")return{...n,order:r};if(r==="restore")return{...n,order:r,source:pe(e,"sour\
+    ce"),keys:Le(e,"keys",0)};if(r==="replace"){let o=e.file===void 0?void 0:pe(e,"file",mh);return{...n,order:r,keys:Le(e,"keys",0),file:o}}if(r==="record")return{
+    ...n,order:r,load:Sh(e.load)};if(r==="promote")return{...n,order:r,offset:Le(e,"offset",0)};let s={host:pe(e,"host",vA),port:Le(e,"port",1,65535)};return{...n,order:r,
+    ...s,source:pe(e,"source"),discard:e.discard===!0}}function Gc(t){let e=It(t);return{phase:fs(e,"phase",fi),...e.id!==void 0&&{id:pe(e,"id",kt)},...e.load!==void 0&&
     {load:Sh(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:Le(e,"promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:Le(e,"promotedIn",0)},...e.hasReceived===
-    !0&&{hasReceived:!0},...e.writer!==void 0&&{writer:Yc(e.writer)}}}function gh(t){return{...Gc(t),version:1,nonce:ue(It(t),"nonce",Pt)}}function Sh(t){let e=It(t);
-    return{source:ue(e,"source"),state:fs(e,"state",wA),...e.problem!==void 0&&{problem:ue(e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:ue(e,"verifiedIn",Pt)},
-    ...e.replaces!==void 0&&{replaces:RA(e.replaces)}}}function RA(t){let e=It(t),n=e.dump===void 0?void 0:It(e.dump);return{id:ue(e,"id",Pt),epoch:Le(e,"epoch",0),
-    ...e.keys!==void 0&&{keys:Le(e,"keys",0)},...n&&{dump:{server:Le(n,"server",0),file:ue(n,"file",mh)}},...e.writer!==void 0&&{writer:Yc(e.writer)},...e.missed!==
+    !0&&{hasReceived:!0},...e.writer!==void 0&&{writer:Yc(e.writer)}}}function gh(t){return{...Gc(t),version:1,nonce:pe(It(t),"nonce",kt)}}function Sh(t){let e=It(t);
+    return{source:pe(e,"source"),state:fs(e,"state",wA),...e.problem!==void 0&&{problem:pe(e,"problem")},...e.verifiedIn!==void 0&&{verifiedIn:pe(e,"verifiedIn",kt)},
+    ...e.replaces!==void 0&&{replaces:RA(e.replaces)}}}function RA(t){let e=It(t),n=e.dump===void 0?void 0:It(e.dump);return{id:pe(e,"id",kt),epoch:Le(e,"epoch",0),
+    ...e.keys!==void 0&&{keys:Le(e,"keys",0)},...n&&{dump:{server:Le(n,"server",0),file:pe(n,"file",mh)}},...e.writer!==void 0&&{writer:Yc(e.writer)},...e.missed!==
     void 0&&{missed:EA(e.missed)}}}function EA(t){let e=It(t),{servers:n}=e;if(!Array.isArray(n)||!n.every(Number.isInteger))throw new Error("'servers' must list or\
     dinals");return{servers:n,epoch:Le(e,"epoch",0)}}function Yc(t){let e=It(t);return{version:Le(e,"version",1),role:fs(e,"role",nh),term:Le(e,"term",0,hh),...e.pair!==
-    void 0&&{pair:ue(e,"pair",Pt)},...e.migration!==void 0&&{migration:AA(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:ue(e,"fo\
-    llows",Pt)},...e.verifiedIn!==void 0&&{verifiedIn:ue(e,"verifiedIn",Pt)},...e.syncedAt!==void 0&&{syncedAt:Le(e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}
-    function AA(t){let e=It(t);return{direction:fs(e,"direction",["from","to"]),external:ue(e,"external"),id:ue(e,"id",Pt),startTerm:Le(e,"startTerm",0,hh),...e.origin!==
-    void 0&&{origin:ue(e,"origin")}}}function It(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function ue(t,e,n=/^/){let r=t[e];
+    void 0&&{pair:pe(e,"pair",kt)},...e.migration!==void 0&&{migration:AA(e.migration)},...e.isPending===!0&&{isPending:!0},...e.follows!==void 0&&{follows:pe(e,"fo\
+    llows",kt)},...e.verifiedIn!==void 0&&{verifiedIn:pe(e,"verifiedIn",kt)},...e.syncedAt!==void 0&&{syncedAt:Le(e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}
+    function AA(t){let e=It(t);return{direction:fs(e,"direction",["from","to"]),external:pe(e,"external"),id:pe(e,"id",kt),startTerm:Le(e,"startTerm",0,hh),...e.origin!==
+    void 0&&{origin:pe(e,"origin")}}}function It(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function pe(t,e,n=/^/){let r=t[e];
     if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function fs(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(
     `'${e}' must be one of ${n.join(", ")}`)}function Le(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;
-    throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var xA=3e3;function Kt(t){let e=us(t);try{let n=yc(e);return n&&Gc(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runbook 'A da\
+    throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var xA=3e3;function Kt(t){let e=ps(t);try{let n=yc(e);return n&&Gc(n)}catch(n){throw new Error(`volume: ${e} is unreadable (${n.message}). See the runbook 'A da\
     maged state file'.`)}}var gi=class{constructor(e,n){this.context=e;this.enqueue=n;this.imports=e.settings.imports,this.stored=Kt(e.settings.dataDir)}context;enqueue;imports;stored;randomId(){
-    return(0,vh.randomBytes)(8).toString("hex")}save(e,n){let r=us(this.context.settings.dataDir),s=we(e);this.enqueue(()=>ph(this.context.settings.dataDir,e).then(
-    ()=>n(!0),o=>{this.context.log(U(`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(k(r)===s),1e3)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,
+    return(0,vh.randomBytes)(8).toString("hex")}save(e,n){let r=ps(this.context.settings.dataDir),s=we(e);this.enqueue(()=>uh(this.context.settings.dataDir,e).then(
+    ()=>n(!0),o=>{this.context.log(U(`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(P(r)===s),1e3)}))}fetch(e,n,r){this.requestStatus(e,n).then(r,
     ()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r(e,s.agentPort),i=n===void 0?Yt:`${Yt}?after=${n}`,a=AbortSignal.timeout(xA),d=await tt(
-    cs(o,{path:i,signal:a}));if(d.statusCode===200)return gh((await ps(d)).value);d.resume()}};var OA=1e3,Si=class{constructor(e){this.context=e}context;isWriting=!1;last;update({term:e,isLeading:n,hasCaughtUp:r}){let{persistent:s,snapshots:o,dataDir:i}=this.
+    cs(o,{path:i,signal:a}));if(d.statusCode===200)return gh((await us(d)).value);d.resume()}};var OA=1e3,Si=class{constructor(e){this.context=e}context;isWriting=!1;last;update({term:e,isLeading:n,hasCaughtUp:r}){let{persistent:s,snapshots:o,dataDir:i}=this.
     context.settings,{observed:a}=this.context,d=R(a);if(!s||o||this.isWriting||!d?.isOnDisk)return;let c=`${e.epoch} ${d.replicationId}`,l=this.last?.source===c?this.
-    last:void 0,u=l!==void 0&&d.streamOffset!==void 0&&!d.loading&&!d.syncing;if(!(e.isWritable?n||r:d.linkUp||u)||l&&(a.now-l.at<OA||e.isWritable&&l.isDone))return;
-    let p={source:c,at:a.now,isDone:!1};this.last=p,this.isWriting=!0;let f=e.isWritable?Xo(i):this.write(e.epoch,d.replicationId);Promise.allSettled([f]).then(([{status:m}])=>{
-    p.isDone=m==="fulfilled",this.isWriting=!1})}async write(e,n){let{settings:r,transport:s,observed:o}=this.context,i=await xo(r.dataDir),a=Q(String(await s.localServer?.
-    replyTo(["INFO","replication","persistence"]))),{replicationId:d,offset:c}=Cp(a),l=Number(a.get("aof_current_size"))+Number(a.get("aof_buffer_length"));if(d!==n||
-    a.get("aof_rewrite_in_progress")!=="0"||Number.isNaN(l))return;let u=vn(r.dataDir),p=Jo(o.incarnation?.record),f=u?.epoch!==e||u.id!==n||u.base!==i||u.markId!==
-    p,m=u?.id===n?u.since:Date.now();(f||u.offset!==c)&&await pm(r.dataDir,{epoch:e,id:n,offset:c,since:m,base:i,size:l,markId:p},f)}};var vi=["maxclients","client-output-buffer-limit","maxmemory-clients"];function wh(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
+    last:void 0,p=l!==void 0&&d.streamOffset!==void 0&&!d.loading&&!d.syncing;if(!(e.isWritable?n||r:d.linkUp||p)||l&&(a.now-l.at<OA||e.isWritable&&l.isDone))return;
+    let u={source:c,at:a.now,isDone:!1};this.last=u,this.isWriting=!0;let f=e.isWritable?Xo(i):this.write(e.epoch,d.replicationId);Promise.allSettled([f]).then(([{status:m}])=>{
+    u.isDone=m==="fulfilled",this.isWriting=!1})}async write(e,n){let{settings:r,transport:s,observed:o}=this.context,i=await xo(r.dataDir),a=Q(String(await s.localServer?.
+    replyTo(["INFO","replication","persistence"]))),{replicationId:d,offset:c}=Cu(a),l=Number(a.get("aof_current_size"))+Number(a.get("aof_buffer_length"));if(d!==n||
+    a.get("aof_rewrite_in_progress")!=="0"||Number.isNaN(l))return;let p=vn(r.dataDir),u=Jo(o.incarnation?.record),f=p?.epoch!==e||p.id!==n||p.base!==i||p.markId!==
+    u,m=p?.id===n?p.since:Date.now();(f||p.offset!==c)&&await um(r.dataDir,{epoch:e,id:n,offset:c,since:m,base:i,size:l,markId:u},f)}};var vi=["maxclients","client-output-buffer-limit","maxmemory-clients"];function wh(t,e,n){let r={...e};for(let s of Object.keys(r))r[s]=Math.max(0,e[s]-t[s])/n;
     return r}function wi(t){return 1.1*t+16*2**20}function be(t){let e=["B","KiB","MiB","GiB","TiB"],n=Math.min(e.length-1,Math.floor(Math.log2(Math.max(1,t))/10));
     return`${Number((t/1024**n).toFixed(1))} ${e[n]}`}function Xc(t){return`${Math.round(t*100)}%`}function zc({usedMemory:t,maxmemory:e}){return e===0?be(t):`${be(
-    t)} of ${be(e)} (${Xc(t/e)})`}var ms=900,hs=1e3,bh=60,xh=.9,MA=.8,Qc=.15,kA=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,PA=.05,Zc=4*2**20,Ri=100,IA=10,TA=14,Rh=5,_A=60,Oh={
+    t)} of ${be(e)} (${Xc(t/e)})`}var ms=900,hs=1e3,bh=60,xh=.9,MA=.8,Qc=.15,PA=/^replaced-(in-epoch-|last-snapshot)|^uncompared-|\.damaged$/,kA=.05,Zc=4*2**20,Ri=100,IA=10,TA=14,Rh=5,_A=60,Oh={
     VolumeNotWritable({unmet:t}){if(!t?.access)return;let{path:e,owner:n,mode:r,user:s}=t.access;return{reason:"PermissionDenied",message:`User ${s} has no permissi\
     on to use ${e}, which belongs to ${n} and has mode ${r}.`}},VolumeTooNew({unmet:t}){return t?.newerFormat===void 0?void 0:{reason:"NewerFormat",message:`The vol\
     ume has format ${t.newerFormat}, but this release only reads format ${1}. No file has been changed.`}},VolumeShared({unmet:t}){return t?.otherOwner===void 0?void 0:
@@ -737,7 +737,7 @@ data:
     replaced, because the new one in the Secret is invalid: ${t.ignored}.`}},MemoryNearLimit({workload:t}){if(!(!t||t.canEvict||!Eh(t)))return{reason:"NearlyFull",message:`\
     The server uses ${zc(t)}. At 100%, writes fail.`}},ClientsNearLimit({workload:t}){if(!(!t||t.clients<=xh*t.maxClients))return{reason:"NearlyFull",message:`${t.clients}\
      of ${t.maxClients} connections are open.`}},VolumeFilling({volume:t}){return!t||t.available>=Qc*t.size?void 0:{reason:"NearlyFull",message:`Only ${Xc(t.available/
-    t.size)} of the volume (${be(t.size)}) is free.`}},OldDataKept({volume:t}){if(!t?.kept)return;let{names:e,bytes:n}=t.kept,r=e.some(o=>kA.test(o));if(!r&&n<=PA*t.
+    t.size)} of the volume (${be(t.size)}) is free.`}},OldDataKept({volume:t}){if(!t?.kept)return;let{names:e,bytes:n}=t.kept,r=e.some(o=>PA.test(o));if(!r&&n<=kA*t.
     size)return;let s=`Copies of old data use ${be(n)} of ${be(t.size)} in ${wo}/redis: ${e.join(", ")}.`;return r?{reason:"MayHoldWrites",message:`${s} They may ho\
     ld writes that the master lacks.`}:{reason:"Kept",message:s}},HardLinksUnsupported({unmet:t}){if(t?.linkError===void 0)return;let e=`The volume does not support\
      hard links (${t.linkError}). The agent must copy the data files to keep them, and cannot keep them before a full sync that it has not ordered.`;return{reason:t.
@@ -749,58 +749,58 @@ data:
     return el.flatMap(e=>{let n=Oh[e](t);return n?[{type:e,...n}]:[]})}function Eh({usedMemory:t,maxmemory:e}){return e>0&&t>xh*e}function Ah(t,e){if(t.length===0)return;
     let n=t.map(({setting:r,found:s,expected:o})=>`${r} to ${s} instead of ${o}`);return{reason:t.map(({setting:r})=>r).join(" "),message:e(n.join(", and "))}}function Jc(t){
     return JSON.stringify(t.slice(0,_A))}function NA(t){return{maxmemory:"maxmemory","maxmemory-clients":"memory","client-output-buffer-limit":"memory","io-threads":"\
-    ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var CA=1e4,Mh=1e3,LA=250,ys=500,kh=5,DA=8,FA=h({samples:[]},"the server has no volume"),jA=h({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
-    e written");function Ph(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return $A(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
+    ioThreads","repl-backlog-size":"replicationBacklog",save:"persistence.snapshots.save"}[t]??`redisConfig.${t}`}var CA=1e4,Mh=1e3,LA=250,ys=500,Ph=5,DA=8,FA=h({samples:[]},"the server has no volume"),jA=h({samples:[],health:{latencyMs:0,hasFailed:!0}},"the record cannot b\
+    e written");function kh(t,e,n){let{plan:r,now:s,results:o}=t;if(!r.persistent)return $A(t,e);let{pending:i,health:a={latencyMs:0},finishedAt:d}=e;if(d===void 0)
     return h({...e,finishedAt:s},"the agent has just started");if(!i){let v=s-d;if(!(v>=CA||v>=Mh&&tl(t,e)))return h(e,"no test write is due");let b=n(),E=h({...e,pending:{
-    number:b,since:s}},"testing the disk"),M=tl(t,e)?ys:void 0;return{...E,orders:[{do:"probe-disk",number:b}],again:M}}let c=s-i.since,l=c>=ys||void 0,u=o.get(i.number);
-    if(u===void 0)return l?h(a.isStalled?e:{...e,health:{...a,isStalled:l}},"the disk is stalled"):{...h(e,"testing the disk"),again:ys-c};let p=[c,...e.samples].slice(
-    0,kh),f=u==="failed"||void 0,m={latencyMs:UA(p),isStalled:l,hasFailed:f,isFull:u==="refused"||void 0},y=f&&!a.hasFailed?[S("disk-failed")]:[],g=JSON.stringify(m)===
-    JSON.stringify(a);return{...h({finishedAt:s,samples:p,health:g?a:m},"the disk was tested"),log:y}}function $A({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
+    number:b,since:s}},"testing the disk"),M=tl(t,e)?ys:void 0;return{...E,orders:[{do:"probe-disk",number:b}],again:M}}let c=s-i.since,l=c>=ys||void 0,p=o.get(i.number);
+    if(p===void 0)return l?h(a.isStalled?e:{...e,health:{...a,isStalled:l}},"the disk is stalled"):{...h(e,"testing the disk"),again:ys-c};let u=[c,...e.samples].slice(
+    0,Ph),f=p==="failed"||void 0,m={latencyMs:UA(u),isStalled:l,hasFailed:f,isFull:p==="refused"||void 0},y=f&&!a.hasFailed?[S("disk-failed")]:[],g=JSON.stringify(m)===
+    JSON.stringify(a);return{...h({finishedAt:s,samples:u,health:g?a:m},"the disk was tested"),log:y}}function $A({now:t,isSavingRecord:e,hasSaveFailed:n},{savingSince:r=t}){
     if(n)return jA;if(!e)return FA;let s=t-r>=ys?{latencyMs:0,isStalled:!0}:void 0;return{...h({samples:[],savingSince:r,health:s},"writing the record"),again:ys}}function Ih(t,e){
     return!t.plan.persistent||!(e.pending||tl(t,e))}function tl(t,{samples:e,health:n}){let{now:r,agents:s}=t;if(e.length===0)return!0;let o=$(t)?.pendingSince??r;if(r-
     o>=LA||n?.hasFailed||n?.isFull||(R(t)?.linkDownMs??0)>Mh)return!0;for(let{report:i}of s.values())if(i.disk?.isStalled||xn(i))return!0;return Math.max(n?.latencyMs??
-    0,...e)>=Ri}function UA(t){let e=t.toSorted((n,r)=>r-n)[kh>>1]??0;return e<DA?0:Number(e.toPrecision(1))}function xn({disk:t}){return t!==void 0&&t.latencyMs>=Ri}
-    function te({disk:t}){return!!(t?.hasFailed||t?.isStalled)}function Ei(t,e){let n=[e,...P(t)].filter(s=>s?.disk?.isStalled),{length:r}=t.plan.servers;return n.length>
+    0,...e)>=Ri}function UA(t){let e=t.toSorted((n,r)=>r-n)[Ph>>1]??0;return e<DA?0:Number(e.toPrecision(1))}function xn({disk:t}){return t!==void 0&&t.latencyMs>=Ri}
+    function te({disk:t}){return!!(t?.hasFailed||t?.isStalled)}function Ei(t,e){let n=[e,...k(t)].filter(s=>s?.disk?.isStalled),{length:r}=t.plan.servers;return n.length>
     1&&n.some(s=>s?.isLeading)&&r-n.length<_(r)}var WA=6e4,Th={first:3e5,max:864e5};function _h(t,e,n){let[r,s]=[R(t)?.engine,L(t,e.master)?.engine];return r!==void 0&&s!==void 0?r===s:n===e.epoch}function Nh(t,e,n,r){
     let s=HA(t,e,n),i=s.rejectedAt!==void 0&&e.rejectedAt===void 0&&t.plan.persistent?[{do:"set-fact",fact:"skipped",holds:!0}]:[];return{...BA(t,s,n,r),orders:i}}function BA(t,e,n,r){
-    let{repair:s}=e,{stopRequestedAt:o}=t,i=o!==void 0&&P(t).every(({skipped:u})=>u),a=n?.isLeading&&(n.canServe||i)&&VA(t,n,r)?qA(t,i):[];if(s?.ordinal!==void 0){let u=a.
-    includes(s.ordinal)?s:{...s,ordinal:void 0};return h({...e,repair:u},`repairing server ${s.ordinal}`)}let[d]=a,c=s&&(i?s.at>=o:t.now-s.at<s.delayMs);if(d===void 0||
+    let{repair:s}=e,{stopRequestedAt:o}=t,i=o!==void 0&&k(t).every(({skipped:p})=>p),a=n?.isLeading&&(n.canServe||i)&&VA(t,n,r)?qA(t,i):[];if(s?.ordinal!==void 0){let p=a.
+    includes(s.ordinal)?s:{...s,ordinal:void 0};return h({...e,repair:p},`repairing server ${s.ordinal}`)}let[d]=a,c=s&&(i?s.at>=o:t.now-s.at<s.delayMs);if(d===void 0||
     c)return h(e,"no repair is due");let l=s?Math.min(2*s.delayMs,Th.max):Th.first;return{...h({...e,repair:{ordinal:d,at:t.now,delayMs:l}},`repairing server ${d}`),
     log:[S("repair-ordered",{replica:C(t,d)})]}}function HA(t,e,n){let{now:r,server:s,epochRecord:o,plan:i}=t,d=(e.run??s.run)===s.run?{...e,run:s.run}:{run:s.run,repair:e.
     repair},c=R(t);if(c?.rejections===void 0)return d;let l={...d,count:c.rejections};if(c.role==="master"){let f=y=>y.hasCaughtUp&&y.term.epoch===n?.term.epoch&&!y.
-    skipped;return n?.isLeading&&P(t).filter(f).length>=i.servers.length-1?{...l,rejectedAt:void 0}:l}return c.loading||c.streamOffset===void 0?{...l,rejectedAt:void 0}:
+    skipped;return n?.isLeading&&k(t).filter(f).length>=i.servers.length-1?{...l,rejectedAt:void 0}:l}return c.loading||c.streamOffset===void 0?{...l,rejectedAt:void 0}:
     c.rejections>(d.count??0)?{...l,rejectedAt:r}:L(t,o?.term.master)?.skipped!==void 0&&c.linkUp&&c.previousEnd!==void 0?{...l,rejectedAt:l.rejectedAt??r}:l}function Ch({
     count:t=0,rejectedAt:e},n){return n.role==="replica"&&!n.loading&&n.streamOffset!==void 0&&(e!==void 0||(n.rejections??0)>t)}function VA(t,e,n){let{servers:r,minReplicas:s}=t.
-    plan,o=P(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.server==="running"&&!te(a)),i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&i&&
-    o.length>=Math.max(r.length-1,s+1)}function qA(t,e){return P(t).flatMap(({ordinal:n,skipped:r})=>e||r==="earlier"?[n]:[])}function Ai(t,{ordinal:e,skipped:n,rejections:r}){
-    let s=t.servers.get(C(t,e)??"")?.info?.rejections??0;return n!==void 0||s>(r??1/0)}function nl(t){return P(t).some(e=>e.hasCaughtUp&&e.canServe&&!Ai(t,e))}function Lh(t,{
-    repair:e}){let n=P(t).filter(({isStopping:r})=>!r);return nl(t)||!n.some(r=>Ai(t,r))?!1:e?.ordinal!==void 0||n.some(({skipped:r,hasCaughtUp:s})=>!r||!s)}function Dh(t,{
+    plan,o=k(t).filter(a=>a.hasCaughtUp&&a.canServe&&a.server==="running"&&!te(a)),i=n.replicas.every(({isOnline:a,isLagging:d})=>a&&!d);return e.term.isWritable&&i&&
+    o.length>=Math.max(r.length-1,s+1)}function qA(t,e){return k(t).flatMap(({ordinal:n,skipped:r})=>e||r==="earlier"?[n]:[])}function Ai(t,{ordinal:e,skipped:n,rejections:r}){
+    let s=t.servers.get(C(t,e)??"")?.info?.rejections??0;return n!==void 0||s>(r??1/0)}function nl(t){return k(t).some(e=>e.hasCaughtUp&&e.canServe&&!Ai(t,e))}function Lh(t,{
+    repair:e}){let n=k(t).filter(({isStopping:r})=>!r);return nl(t)||!n.some(r=>Ai(t,r))?!1:e?.ordinal!==void 0||n.some(({skipped:r,hasCaughtUp:s})=>!r||!s)}function Dh(t,{
     count:e,rejectedAt:n,repair:r}){let s=n!==void 0&&t.now-n<WA;return{engine:R(t)?.engine,skipped:n===void 0?void 0:s?"recently":"earlier",rejections:e,repairs:r?.
     ordinal}}function Fh(t,e){let n=L(t,e?.term.master);return e?.skipped!==void 0&&e.hasCaughtUp&&n?.isLeading===!0&&n.repairs===e.ordinal}var jh=2e3,GA=0,YA="none",KA=-1,xi=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
     this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(GA,YA,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
     sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s;this.sendHello(i,a,e,n)}}setDownAfter(e){let{settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,
     "down-after-milliseconds",String(e)];this.sentinels.link(r.nearest)?.request(s)}claimRestart(e){this.sentinels.link(this.context.plan.nearest)?.request(["CLIENT",
-    "SETNAME",e?pc:""])}reconnect(){let{settings:e,plan:n,passwords:r}=this.context;this.sentinels.link(n.nearest)?.runAll(rl(e.masterName,r.used))}askForLeader(e,n,r){
+    "SETNAME",e?uc:""])}reconnect(){let{settings:e,plan:n,passwords:r}=this.context;this.sentinels.link(n.nearest)?.runAll(rl(e.masterName,r.used))}askForLeader(e,n,r){
     let{settings:s,plan:o,changed:i}=this.context;for(let a of o.sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=this.sentinels.reportedBy(
-    a).port||s.redisPort;(async()=>{let p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",c,String(l),String(e),n],f=await this.sentinels.link(a)?.replyTo(p,jh),[,m,y]=f&&X(f)?
+    a).port||s.redisPort;(async()=>{let u=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",c,String(l),String(e),n],f=await this.sentinels.link(a)?.replyTo(u,jh),[,m,y]=f&&X(f)?
     f:[],g=this.seen.get(a);g&&typeof m=="string"&&(g.vote={order:r,leader:m,epoch:Number(y)}),i()})()}}async sendHello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.
-    context,{masterName:d,redisPort:c,sentinelPort:l,tls:u}=o,p=this.sentinels.link(e),f=u?.transition&&await p?.replyTo(["SENTINEL","GET-MASTER-ADDR-BY-NAME",d]),m=Yn(
+    context,{masterName:d,redisPort:c,sentinelPort:l,tls:p}=o,u=this.sentinels.link(e),f=p?.transition&&await u?.replyTo(["SENTINEL","GET-MASTER-ADDR-BY-NAME",d]),m=Yn(
     f??null)?.host??this.sentinels.reportedBy(e).master,y=a.like(m,i.sentinels[n]),g=[i.sentinelIds[n],s,d,a.like(m,r),c,s],A=(i.sentinels[n]===e?[l,KA]:[l]).map(b=>[
-    "PUBLISH","__sentinel__:hello",[y,b,...g].join(",")]);await p?.runAll(A,jh)}};function rl(t,e){let n=pe(e,"sentinel");return[["SENTINEL","CONFIG","SET","sentine\
+    "PUBLISH","__sentinel__:hello",[y,b,...g].join(",")]);await u?.runAll(A,jh)}};function rl(t,e){let n=ue(e,"sentinel");return[["SENTINEL","CONFIG","SET","sentine\
     l-pass",n],["SENTINEL","SET",t,"auth-pass",n]]}var Ii=require("node:path");var $h="counted-keys";function sr(t,e){return t.startsWith(`${e}-`)}var Uh={writing:2,idle:12};function Wh(t,e,n,r){let{position:s,received:o,snapshot:i}=t.data,a=s.epoch>0&&s.epoch<e.term.epoch?Gh(e):e.term,d=r&&r.term.epoch>=s.
-    epoch?r.term:a,l=n&&i&&i.replicationId===r?.stream?.id?{epoch:d.epoch,id:i.replicationId,offset:i.offset}:void 0,u=d.isWritable?l:o,p=r?.incarnation??t.incarnation?.
-    record?.id,f=d===r?.term?r.isSealed:void 0;return{term:d,incarnation:p,stream:u,expectsSync:!l,isExpendable:r?.isExpendable,isSealed:f}}function Bh(t,e,n,r){let{
+    epoch?r.term:a,l=n&&i&&i.replicationId===r?.stream?.id?{epoch:d.epoch,id:i.replicationId,offset:i.offset}:void 0,p=d.isWritable?l:o,u=r?.incarnation??t.incarnation?.
+    record?.id,f=d===r?.term?r.isSealed:void 0;return{term:d,incarnation:u,stream:p,expectsSync:!l,isExpendable:r?.isExpendable,isSealed:f}}function Bh(t,e,n,r){let{
     term:s}=e,{id:o,load:i}=t.incarnation?.record??{},a={epoch:s.epoch,id:n.replicationId,offset:n.streamOffset??0},d=n.role==="master"||n.streamOffset!==void 0?a:r?.
     stream;if(!sl(t,e,n)){let f=no(Oi(t,s)??s,n.replicationId),m=n.role==="replica"&&f<1/0&&(n.streamOffset??1/0)<=f;return{term:Gh(e),...r,stream:d,...m&&{isSealed:m}}}
-    let c=d??a,u=!(r!==void 0&&r.stream?.id===c.id&&!r.isExpendable)&&(i?.state??"complete")!=="complete",p=!s.isWritable&&(u||n.keys===0);return{term:s,incarnation:o,
-    stream:c,isExpendable:p}}function sl(t,{term:e,joinedWith:n},r){return e.master!==t.plan.ordinal?r.linkUp&&r.master===C(t,e.master):n?.run===t.server.run&&(r.role===
+    let c=d??a,p=!(r!==void 0&&r.stream?.id===c.id&&!r.isExpendable)&&(i?.state??"complete")!=="complete",u=!s.isWritable&&(p||n.keys===0);return{term:s,incarnation:o,
+    stream:c,isExpendable:u}}function sl(t,{term:e,joinedWith:n},r){return e.master!==t.plan.ordinal?r.linkUp&&r.master===C(t,e.master):n?.run===t.server.run&&(r.role===
     "master"||!e.isWritable)}function Hh(t,e){return!t.expectsSync&&(gs(t,e)||e.role==="master"&&e.previousEnd===void 0)}function Vh(t,e){return e.role==="replica"&&
     e.streamOffset!==void 0&&!gs(t,e)}function gs({stream:t},{replicationId:e,streamOffset:n=0,previousId:r}){return!!t&&(e===t.id&&n>=t.offset||r===t.id)}function qh(t,e,n,r,s){
     let{plan:o,epochRecord:i}=t,{term:a,stream:d}=r;if(r.isExpendable||gs(r,n)||s.snapshot?.replicationId===n.replicationId&&s.snapshot.offset<=(n.streamOffset??-1))
     return!0;if(e.epoch===a.epoch&&(a.master===o.ordinal||a.isWritable&&d)||!i||a.isWritable&&s.position.epoch>a.epoch)return!1;let c=a.isWritable||!d?void 0:{...d,
-    since:0},l=Ze({...t,data:{there:!0,position:s.position,received:c}}),u=Je({...i,term:a},o.ordinal,l),{markedWritesEnd:p,unmarkedSeconds:f=0}=s,m=f<=Uh.writing?p:
-    void 0,y=s.position.epoch===a.epoch?m:u.estimate,g=a.isWritable?o.isDurable:!e.isWritable;if(a.isWritable&&!g&&e.epoch!==a.epoch&&f>Uh.idle)return!1;let v=u.wasMaster||
-    s.isIdle?y:void 0,A=u.wasMaster&&g?0:v,{id:b,offset:E}=d??{};return to({term:a,position:u,streamId:b,seenOffset:E,neededOffset:A,isSealed:r.isSealed},e)}function Oi({
+    since:0},l=Ze({...t,data:{there:!0,position:s.position,received:c}}),p=Je({...i,term:a},o.ordinal,l),{stampedWritesEnd:u,unstampedSeconds:f=0}=s,m=f<=Uh.writing?
+    u:void 0,y=s.position.epoch===a.epoch?m:p.estimate,g=a.isWritable?o.isDurable:!e.isWritable;if(a.isWritable&&!g&&e.epoch!==a.epoch&&f>Uh.idle)return!1;let v=p.wasMaster||
+    s.isIdle?y:void 0,A=p.wasMaster&&g?0:v,{id:b,offset:E}=d??{};return to({term:a,position:p,streamId:b,seenOffset:E,neededOffset:A,isSealed:r.isSealed},e)}function Oi({
     plan:t,agents:e},n){if(n.ancestry||n.master===t.ordinal)return n;let r=e.get(n.master??-1)?.report.term;return r?.epoch===n.epoch&&r.master===n.master?r:void 0}
     function Gh({term:t}){return{...t,master:void 0}}var yt=require("node:fs/promises"),Ss=require("node:path");var XA=24*3600*1e3,zA=6e4,JA=2,QA=/\.(rdb|aof)$|^appendonlydir$/,Mi=class{constructor(e){this.folder=e}folder;last;measuring;refresh(){return this.measuring??=this.
     measure(),this.measuring}async measure(){let e=await(0,yt.statfs)(this.folder).catch(()=>{}),n=(0,Ss.join)(this.folder,"redis"),r=(await or(n)).filter(({name:i,
@@ -811,17 +811,17 @@ data:
     s-r>=Qc*o*s}async function Yh(t,e){let n=(await or((0,Ss.join)(t,"redis"))).filter(({name:r})=>sr(r,"covered"));for(let{name:r,ageMs:s}of n.sort((o,i)=>i.ageMs-
     o.ageMs)){let o=s>=XA;if(!o&&await ol(t))return!0;await Ot(t,r),e(S("files-deleted",{folder:r,reason:o?"expired":"low-disk-space"}))}return!1}async function vs(t,e){
     let n=0;for(let r of e){let s=(0,Ss.join)(t,r),o=await(0,yt.lstat)(s).catch(()=>{});n+=o?.isDirectory()?await vs(s,await(0,yt.readdir)(s).catch(()=>[])):o?.size??
-    0}return n}var ki=require("node:path");var il="held",Pi=class{constructor(e){this.dataDir=e;this.folder=(0,ki.join)(e,"redis",il),this.notePath=`${this.folder}.json`}dataDir;folder;notePath;get source(){
+    0}return n}var Pi=require("node:path");var il="held",ki=class{constructor(e){this.dataDir=e;this.folder=(0,Pi.join)(e,"redis",il),this.notePath=`${this.folder}.json`}dataDir;folder;notePath;get source(){
     return w.existsSync(this.folder)?Qn(this.folder):void 0}get isAof(){return this.source?.format==="append-only"}async currentVersion(){return gn(await le(this.dataDir))}heldVersion(){
     return gn(this.source)}async areComplete(){let[e,n]=[this.source,await le(this.dataDir)];return!!e&&!!n&&await He(e)===await He(n)}async areReplaced(){let[e,n]=[
     this.source,await le(this.dataDir)];return e?e.format!==n?.format?!0:e.format==="snapshot"?await gn(e)!==await gn(n):(await Rt(e.path)).base!==(await Rt(n.path)).
-    base:!1}async hold(e,n){let r=await le(this.dataDir);r&&await kc(r,this.folder,e,n)}async release(){this.source&&await Ot(this.dataDir,il)}async keep(e){for(let n of await w.
-    readdir(this.folder))await qt((0,ki.join)(this.folder,n));w.existsSync(this.notePath)&&await w.rename(this.notePath,(0,ki.join)(this.folder,Go)),await es(this.dataDir,
-    il,e)}readNote(){return Ee(fe(this.notePath))}async writeNote(e){let n=await w.open(this.notePath,"w",it);await n.writeFile(we(e)).finally(()=>n.close())}};var ZA=6e4,ex=500,tx=1e3,Ti=class{constructor(e){this.props=e;this.held=new Pi(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
+    base:!1}async hold(e,n){let r=await le(this.dataDir);r&&await Pc(r,this.folder,e,n)}async release(){this.source&&await Ot(this.dataDir,il)}async keep(e){for(let n of await w.
+    readdir(this.folder))await qt((0,Pi.join)(this.folder,n));w.existsSync(this.notePath)&&await w.rename(this.notePath,(0,Pi.join)(this.folder,Go)),await es(this.dataDir,
+    il,e)}readNote(){return Ee(fe(this.notePath))}async writeNote(e){let n=await w.open(this.notePath,"w",it);await n.writeFile(we(e)).finally(()=>n.close())}};var ZA=6e4,ex=500,tx=1e3,Ti=class{constructor(e){this.props=e;this.held=new ki(e.dataDir)}props;held;note;discardedId;checked;copiesDueAt=0;isCheckingCopies=!1;holding;aroundStart(e,n){
     let{held:r,props:s}=this,o=s.observed(),{epochRecord:i,plan:a,agents:d}=o;return!a.persistent||!i?n():this.inTurn(async()=>{let c=r.readNote();await r.areReplaced()&&
     await(await this.isLastSnapshotOf(c)?r.release():this.keepHeld());let l=await n();if(await r.release(),this.note=ft(o)?Wh(o,i,e==="snapshot",c):void 0,!this.note)
-    return l;let u=[...d.values()].find(({report:y})=>y.isLeading)?.report.term,p=Je({...i,term:this.note.term},a.ordinal,Ze(o)),f=!s.isChosen()&&!this.isInherited(
-    this.note.term,p,u),m=f||!s.isChosen()&&await ol(s.dataDir,1);return await r.writeNote(this.note).then(()=>r.hold(m)).catch(y=>f&&dl(y)),l})}async beforeRecord({
+    return l;let p=[...d.values()].find(({report:y})=>y.isLeading)?.report.term,u=Je({...i,term:this.note.term},a.ordinal,Ze(o)),f=!s.isChosen()&&!this.isInherited(
+    this.note.term,u,p),m=f||!s.isChosen()&&await ol(s.dataDir,1);return await r.writeNote(this.note).then(()=>r.hold(m)).catch(y=>f&&dl(y)),l})}async beforeRecord({
     term:e,joinedWith:n}){let{held:r,props:s}=this,o=s.observed(),{plan:i,epochRecord:a}=o;if(!i.persistent||!a||e===a.term||(e.master??i.ordinal)===i.ordinal||!n||
     n.position.epoch===0)return;let{position:d}=n;d.stream&&!this.isInherited(a.term,d,Oi(o,e))?await this.holdAllWrites():await r.currentVersion()!==await r.heldVersion()&&
     await this.refresh()}async refresh(){await Promise.allSettled([this.inTurn(()=>this.holdCurrentFiles())])}async beforeDiscard(){let e=this.props.observed();if(!ft(
@@ -831,23 +831,23 @@ data:
     id||e?.replicationId}review(){let e=this.props.observed(),{now:n,plan:r,epochRecord:s}=e;if(!r.persistent||!s)return;n>=this.copiesDueAt&&!this.isCheckingCopies&&
     this.checkCopies(n);let o=R(e);if(o?.syncing&&this.note&&(this.note={...this.note,expectsSync:!0}),this.holding||!o||!al(o))return;let{replicationId:i,streamOffset:a=0}=o,
     d=[e.server.run,s.term.epoch,i,o.keys===0,e.incarnation?.record?.load?.state],c=[o.role,o.linkUp,o.rewriting,o.fileWrites,e.incarnation?.record?.id],l=[...d,...c,
-    this.discardedId].join();if(l===this.checked?.state&&n<this.checked.dueAt){let{note:u}=this;u?.stream?.id===i&&a>u.stream.offset&&(this.note={...u,stream:{...u.
+    this.discardedId].join();if(l===this.checked?.state&&n<this.checked.dueAt){let{note:p}=this;p?.stream?.id===i&&a>p.stream.offset&&(this.note={...p,stream:{...p.
     stream,offset:a}});return}this.checked={state:l,dueAt:n+ZA},this.inTurn(()=>this.holdCurrentFiles(o)).catch(()=>{this.checked={state:l,dueAt:n+ex}})}holdAllWrites(){
     let{held:e,props:n}=this;return this.inTurn(async()=>{await this.holdCurrentFiles(),!(!this.note||this.note.isExpendable)&&(n.snapshots&&await n.server.save().then(
     ()=>this.holdCurrentFiles()),await e.areComplete()||await e.hold(!0))}).catch(dl)}async holdCurrentFiles(e){let{held:n,props:r}=this,s=await n.currentVersion(),
     o=s!==await n.heldVersion(),i=o||!e?await r.server.info():e,a=r.observed(),d=a.epochRecord;if(!d||!al(i))throw new Error("the server has not written its data to\
      disk yet");if(i.role==="replica"&&i.streamOffset===void 0&&!this.note&&!ft(a))return;this.note??=n.readNote();let c=o&&await n.areReplaced();if(await n.currentVersion()!==
     s||!c&&this.awaitsSyncedFiles(i))throw new Error("the server is rewriting its files");c&&await(this.note&&Hh(this.note,i)?n.release():this.keepHeld()),o&&await n.
-    hold(!1,s);let l=Bh(a,d,i,this.note);this.note=l.stream&&l.stream.id===this.discardedId?{...l,isExpendable:!0}:l;let u=p=>JSON.stringify(p,(f,m)=>f==="offset"?0:
-    m);u(this.note)!==u(n.readNote())&&await n.writeNote(this.note)}awaitsSyncedFiles(e){let{held:n,note:r,props:s}=this;return(e.rewriting||s.snapshots)&&!!r&&Vh(r,
+    hold(!1,s);let l=Bh(a,d,i,this.note);this.note=l.stream&&l.stream.id===this.discardedId?{...l,isExpendable:!0}:l;let p=u=>JSON.stringify(u,(f,m)=>f==="offset"?0:
+    m);p(this.note)!==p(n.readNote())&&await n.writeNote(this.note)}awaitsSyncedFiles(e){let{held:n,note:r,props:s}=this;return(e.rewriting||s.snapshots)&&!!r&&Vh(r,
     e)&&n.isAof}async isLastSnapshotOf(e){let n=await le(this.props.dataDir);if(n?.format!=="snapshot"||!this.props.snapshots||!e||e.expectsSync)return!1;let{replicationId:r,
     offset:s}=(await Ce(n,"")).snapshot??{};return gs(e,{replicationId:r,streamOffset:s})}async keepHeld(){let{held:e,note:n,props:r}=this;n&&await Promise.allSettled(
     [e.writeNote(n)]),await e.keep(`uncompared-in-epoch-${r.observed().epochRecord?.term.epoch}`),this.note=void 0,this.copiesDueAt=0}async checkCopies(e){let{dataDir:n}=this.
     props;this.isCheckingCopies=!0,this.copiesDueAt=1/0,await(async()=>{let s=await Yh(n,this.props.log),o=(await w.readdir((0,Ii.join)(n,"redis"))).filter(i=>sr(i,
     "uncompared"));for(let i of o)await this.label(i);return s||o.length>0})().catch(()=>!0)&&(this.copiesDueAt=Math.min(this.copiesDueAt,e+tx)),this.isCheckingCopies=
     !1}async label(e){let{dataDir:n,server:r,log:s}=this.props,o=this.props.observed(),i=o.epochRecord,a=i&&Oi(o,i.term);if(!a||!R(o))return;let d=await r.info();if(!sl(
-    o,i,d))return;let c=(0,Ii.join)(n,"redis",e),l=Ee(fe((0,Ii.join)(c,Go))),u=await Ce(Qn(c),"",l?.incarnation),p=l&&u.fault===void 0&&qh(o,a,d,l,u),f=await es(n,e,
-    `${p?"covered":"replaced"}-in-epoch-${a.epoch}`);s(S(p?"files-covered":"files-kept",{folder:f}))}isInherited(e,n,r){let s=this.props.observed().plan.isDurable&&
+    o,i,d))return;let c=(0,Ii.join)(n,"redis",e),l=Ee(fe((0,Ii.join)(c,Go))),p=await Ce(Qn(c),"",l?.incarnation),u=l&&p.fault===void 0&&qh(o,a,d,l,p),f=await es(n,e,
+    `${u?"covered":"replaced"}-in-epoch-${a.epoch}`);s(S(u?"files-covered":"files-kept",{folder:f}))}isInherited(e,n,r){let s=this.props.observed().plan.isDurable&&
     n.wasMaster?0:void 0;return r!==void 0&&to({term:e,position:n,neededOffset:s},r)}inTurn(e){let n=Promise.resolve(this.holding).then(e),r=Promise.allSettled([n]).
     then(()=>{this.holding===r&&(this.holding=void 0)});return this.holding=r,n}};function al({loading:t,isOnDisk:e}){return!t&&e===!0}function dl({message:t}){throw new Error(
     `the server waits, because its data files cannot be kept before a sync: ${t}`)}var cl=require("node:path");async function _i(t){let e=(0,cl.join)(t,"redis","appendonlydir");try{for(let n of await w.readdir(e))n.endsWith(".incr.aof")&&await qt((0,cl.join)(e,n))}catch(n){
@@ -873,40 +873,40 @@ data:
     ...a&&{rejectUnauthorized:!1}};return{host:n.get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,sy.createSecureContext)({cert:n,key:r,ca:s,minVersion:"\
     TLSv1.2"}),i=this.folder(e),a=`${i}.new`;(0,qe.rmSync)(a,{recursive:!0,force:!0}),(0,qe.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))
     (0,qe.writeFileSync)((0,ar.join)(a,re[d]),c,{mode:384});try{(0,qe.renameSync)(a,i)}catch(d){if((0,qe.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].
-    includes(d.code??""))throw d}return B((0,ar.join)(this.settings.runDir,Kp),(0,ar.basename)(i)),o}removeAllExcept(...e){for(let n of(0,qe.readdirSync)(this.settings.
+    includes(d.code??""))throw d}return B((0,ar.join)(this.settings.runDir,Ku),(0,ar.basename)(i)),o}removeAllExcept(...e){for(let n of(0,qe.readdirSync)(this.settings.
     runDir)){let[,r]=nx.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,qe.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,ar.join)(this.settings.runDir,
-    `tls.${e}`)}};function ul(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function oy(t,e){return nt(t)?{servers:t.servers.map(_t),sentinels:t.sentinels.map(_t)}:
+    `tls.${e}`)}};function pl(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function oy(t,e){return nt(t)?{servers:t.servers.map(_t),sentinels:t.sentinels.map(_t)}:
     e}function dr(t,{clients:e}){return{host:On(t),asClient:e!=="none",now:Date.now()}}function On({hasServer:t,servers:e,sentinels:n,ordinal:r}){return _t((t?e:n)[r])}
     function nt({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}var rx=1e3,Wi=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
-    retryAt)return this.retryAt;let r=(0,iy.join)(this.context.settings.runDir,Hu);try{return B(r,n),this.written=n,1/0}catch(s){return this.context.log(U(`volume: \
+    retryAt)return this.retryAt;let r=(0,iy.join)(this.context.settings.runDir,Hp);try{return B(r,n),this.written=n,1/0}catch(s){return this.context.log(U(`volume: \
     cannot write ${r}: ${s.message}`)),this.retryAt=e+rx,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s,memberNames:o}=this.context;return{
     ...oe("gateway",r.used),tlsDir:nt(e)?s?.config.dir:void 0,peers:n.servers.filter(i=>i!==n.me),aliases:o.aliases,required:n.minReplicas,timeoutMs:n.downAfter}}};
-    function Bi({engine:t,gatewayPort:e,isDurable:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==void 0?["-client|capa"]:[]]}var sx=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],ox=1e3,ix=1e4,pl=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    function Bi({engine:t,gatewayPort:e,isDurable:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==void 0?["-client|capa"]:[]]}var sx=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],ox=1e3,ix=1e4,ul=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
     let{setup:s=[]}=e;this.link=new Ie({...e,setup:[...s,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?ox:ix,r=at(this.attemptAt,n);
     return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),at(e,n))}};function ay(t,e){let{settings:n,
-    plan:r}=t,s=Ur(t,r.hasSentinel?n.local:r.nearest);return new pl(s,sx,e)}var cy=require("node:fs"),ly=require("node:http");var dy=1e3,ax=1e3,dx="/-/reload";function uy({exporter:t},e){t&&!(0,cy.existsSync)(t.passwordsFile)&&py(t.passwordsFile,"{}",e)}var Hi=class{constructor(e,n,r){
+    plan:r}=t,s=Ur(t,r.hasSentinel?n.local:r.nearest);return new ul(s,sx,e)}var cy=require("node:fs"),ly=require("node:http");var dy=1e3,ax=1e3,dx="/-/reload";function py({exporter:t},e){t&&!(0,cy.existsSync)(t.passwordsFile)&&uy(t.passwordsFile,"{}",e)}var Hi=class{constructor(e,n,r){
     this.settings=e;this.passwords=n;this.log=r}settings;passwords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){let{exporter:n}=this.settings;if(!n)
-    return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=dy&&(this.triedAt=e,s&&py(n.passwordsFile,r,this.log)&&(this.
+    return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=dy&&(this.triedAt=e,s&&uy(n.passwordsFile,r,this.log)&&(this.
     written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+dy:1/0}fileContent(){let{local:e,serverPort:n,sentinelPort:r}=this.
     settings,s=nt(this.settings)?"rediss":"redis",{user:o,password:i}=oe("exporter",this.passwords.used),a=[n,r].map(d=>[`${s}://${o}@${e}:${d}`,i]);return JSON.stringify(
     Object.fromEntries(a))}async reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r={host:this.settings.local,port:e,path:dx,timeout:ax,
-    agent:!1},s=await tt((0,ly.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function py(t,e,n){
+    agent:!1},s=await tt((0,ly.request)(r)).catch(()=>{});s?.resume(),this.isReloading=!1,s?.statusCode===200&&n===this.written&&(this.needsReload=!1)}};function uy(t,e,n){
     try{return B(t,e),!0}catch{return n(U(`volume: ${t} cannot be written, so the exporter keeps using the previous passwords`)),!1}}function Vi({plan:t,memberNames:e},{id:n,host:r}){return t.sentinelIds.includes(n)||t.sentinels.includes(e.canonical(r))}function qi({plan:t,settings:e,memberNames:n},{
-    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var my=1e4,bs=1e3,cx=2,lx=10,ux=5,px=5e3;function ml(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function hy(t,e,n){let{secret:r,
+    host:r,port:s}){return t.servers.includes(n.canonical(r))&&s===e.redisPort}var my=1e4,bs=1e3,cx=2,lx=10,px=5,ux=5e3;function ml(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function hy(t,e,n){let{secret:r,
     used:s,accepted:o}=t;if(r.value===void 0)return fx(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
     r.value!==o?gy(i,s,r.value,"a new password"):r.value===o?mx(t,i,o,n):hx(t,i,n)}function fx(t,e){if(t.ignored===e)return Sy(t,"the Secret cannot be used");let n=[
     S("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function mx(t,e,n,r){
     let{orders:s,log:o,memory:i}=yy(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
-    return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
-    return fy(t,u,n,o,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...u,unansweredSince:p};if(a.rejectedBy.
-    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+my)return{memory:f,
+    return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let p={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
+    return fy(t,p,n,o,"the master accepts only the new password");let u=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...p,unansweredSince:u};if(a.rejectedBy.
+    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(u!==void 0&&d-u<l+my)return{memory:f,
     orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let m=f.turn+1;return m<=cx*c?{memory:{...f,turn:m},orders:s,log:o,why:"waiting for this pod's tur\
     n"}:fy(t,f,n,o,"all members accept the new password")}function hx(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:yy(t,e,"us\
     e");return o.memory.settled||!t.parts.includes("sentinel")?r?Sy(o.memory,"the Secret was changed back"):{...o,...fl(t)}:yx(t,o,n)}function yx(t,e,n){let r=[...e.
     orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%lx===
-    ux)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...fl(t)};let{rejectedBy:c,unanswered:l}=o,u=d.rejectedBy.
-    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,f=p&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=px;(u||
-    m)&&(r.push({do:"reconnect-sentinel"}),s.push(S("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!o.seesDown&&d.polls*bs>a+my,g=c.length>0?
+    px)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...fl(t)};let{rejectedBy:c,unanswered:l}=o,p=d.rejectedBy.
+    length>0&&d.rejectedBy.join(" ")!==c.join(" "),u=c.length===0&&l.length===0,f=u&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=f!==void 0&&o.askedAt-f>=ux;(p||
+    m)&&(r.push({do:"reconnect-sentinel"}),s.push(S("sentinel-reconnects",{reason:"new-password-accepted"})));let y=u&&!p&&!o.seesDown&&d.polls*bs>a+my,g=c.length>0?
     {why:`refused by ${c.join(" ")}`,isStable:!1}:fl(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:m?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...g}}
     function fl({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function yy(t,e,n){
     let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
@@ -914,8 +914,8 @@ data:
     log:s,memory:{...o,isLogged:!0}}}function fy(t,e,n,r,s){return{...gy(e,n,t.used,s),log:r}}function gy({surveyedAt:t},e,n,r){return{memory:{...ml(),surveyedAt:t},
     orders:[{do:"activate",used:e,accepted:n}],why:r}}function Sy(t,e){return{memory:t,orders:[],why:e}}var gx=3e3,Sx=4,Gi=class{constructor(e,n=hy){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=ml();applied=new Map;applying=new Set;survey;surveying=!1;checkedAt=Number.
     NEGATIVE_INFINITY;generation=0;tick(e){return e>=this.due&&(this.checkedAt=e,this.run(!0)),this.due}get due(){return at(this.checkedAt,this.status.state==="stab\
-    le"?gx:bs)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let u=0;u<Sx;u++){let{used:p,accepted:f}=n.active,
-    m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:f,appliedSteps:r,survey:s},{memory:y,orders:g,log:v=[],why:A,isStable:b}=this.decide(m,this.
+    le"?gx:bs)}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,l=e;for(let p=0;p<Sx;p++){let{used:u,accepted:f}=n.active,
+    m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:u,accepted:f,appliedSteps:r,survey:s},{memory:y,orders:g,log:v=[],why:A,isStable:b}=this.decide(m,this.
     memory,l),E=this.memory;this.memory=y,this.status={state:b?"stable":"rotating",text:A};for(let K of v)n.log(K);let M=g.find(K=>K.do==="activate");if(!M){for(let K of g)
     this.execute(K);return}if(!n.activate(M.used,M.accepted)){this.memory=E;return}this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,
     e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="survey"&&this.startSurvey(e.password)}apply(e,n){if(this.applying.has(e))return;this.applying.
@@ -929,32 +929,32 @@ data:
     context.passwords.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,s=`volume: the passwords in ${r} cannot be written, so the previous password \
     stays in use`;return this.log(U(s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){let s=Ki(this.context,e),o=this.commands(e,n);s&&o.length>
     0?s.runAll(o).then(r):r(s!==void 0)}commands(e,n){let{settings:r,accounts:s,passwords:o}=this.context,i=s.internalUserCommands(e);return n==="accept"?i:e==="ser\
-    ver"?[...i,["CONFIG","SET","masterauth",pe(o.used,"replication")]]:[...i,...rl(r.masterName,o.used)]}askAll(e,n){let{plan:r,settings:s,observed:o}=this.context,
-    i=o.sentinels.get(r.nearest)?.view?.master,a=async(c,l,u)=>({who:`${c}:${l}`,kind:await this.ping(c,l,e),isMaster:u}),d=[...r.servers.map(c=>a(c,s.serverPort,c===
+    ver"?[...i,["CONFIG","SET","masterauth",ue(o.used,"replication")]]:[...i,...rl(r.masterName,o.used)]}askAll(e,n){let{plan:r,settings:s,observed:o}=this.context,
+    i=o.sentinels.get(r.nearest)?.view?.master,a=async(c,l,p)=>({who:`${c}:${l}`,kind:await this.ping(c,l,e),isMaster:p}),d=[...r.servers.map(c=>a(c,s.serverPort,c===
     i)),...r.sentinels.map(c=>a(c,s.sentinelPort,!1))];Promise.all(d).then(n)}askMaster(e,n){let{plan:r,settings:s,observed:o}=this.context,i=o.sentinels.get(r.nearest)?.
-    view?.master;i===void 0?n("silent"):this.ping(i,s.serverPort,e).then(n)}async ping(e,n,r){let{endpointOf:s}=this.context,o={...s(e,n),...oe("agent",r)};return(await Pe(
+    view?.master;i===void 0?n("silent"):this.ping(i,s.serverPort,e).then(n)}async ping(e,n,r){let{endpointOf:s}=this.context,o={...s(e,n),...oe("agent",r)};return(await ke(
     o,["PING"],ct,Te)).kind}async askSeesPeerDown(e){let{context:n}=this,r=n.transport.askSentinel.bind(n.transport),[s,o,i]=await Promise.all([r("MASTER"),r("REPLI\
-    CAS"),r("SENTINELS")]),a=[ut(s).master,...pt(o).filter(d=>qi(n,d)),...$r(i).filter(d=>Vi(n,d))];e(n.plan.hasSentinel&&a.some(({flags:d})=>d.includes("s_down")))}};
+    CAS"),r("SENTINELS")]),a=[pt(s).master,...ut(o).filter(d=>qi(n,d)),...$r(i).filter(d=>Vi(n,d))];e(n.plan.hasSentinel&&a.some(({flags:d})=>d.includes("s_down")))}};
     function Rs({hasServer:t,hasSentinel:e}){return[...t?["server"]:[],...e?["sentinel"]:[]]}function Ki({transport:t,plan:e},n){return n==="server"?t.servers.link(
-    e.me):t.sentinels.link(e.nearest)}var hl=require("node:path");var vy="accepted-rules.json";function wy(t){try{return Ee(fe((0,hl.join)(t,vy)))?.accepted??[]}catch{return[]}}function by(t,e){return z((0,hl.join)(t,vy),we({accepted:e}))}var Ry=require("node:http"),Ey=require("node:os");async function Ay({settings:t},e,n,r){if(n.length===0)return;let{local:s,gatewayPort:o,serverPort:i}=t,a=[...new Set(n.map(({name:u})=>u))].map(u=>["CLIENT","KI\
-    LL","USER",u]);if(e==="sentinel"||o===void 0){await Promise.all(a.map(r));return}let c=[s,...Object.values((0,Ey.networkInterfaces)()).flatMap((u=[])=>u.map(({address:p})=>p))].
-    map(u=>["LADDR",Nr({host:u,port:i})]);await Promise.all(a.flatMap(u=>c.map(p=>r([...u,...p]))));let l={host:s,port:o,path:Xu,method:"POST",agent:!1};try{let u=await tt(
-    (0,Ry.request)({...l,timeout:ct}),JSON.stringify(n));if(u.resume(),u.statusCode!==200)throw new Error(`the gateway replied with status ${u.statusCode}`)}catch(u){
-    if(u.code!=="ECONNREFUSED")throw u}}async function xy({settings:t,endpointOf:e,passwords:n}){let r={...e(t.local,t.serverPort),...oe("agent",n.used)},s=await Pe(
+    e.me):t.sentinels.link(e.nearest)}var hl=require("node:path");var vy="accepted-rules.json";function wy(t){try{return Ee(fe((0,hl.join)(t,vy)))?.accepted??[]}catch{return[]}}function by(t,e){return z((0,hl.join)(t,vy),we({accepted:e}))}var Ry=require("node:http"),Ey=require("node:os");async function Ay({settings:t},e,n,r){if(n.length===0)return;let{local:s,gatewayPort:o,serverPort:i}=t,a=[...new Set(n.map(({name:p})=>p))].map(p=>["CLIENT","KI\
+    LL","USER",p]);if(e==="sentinel"||o===void 0){await Promise.all(a.map(r));return}let c=[s,...Object.values((0,Ey.networkInterfaces)()).flatMap((p=[])=>p.map(({address:u})=>u))].
+    map(p=>["LADDR",Nr({host:p,port:i})]);await Promise.all(a.flatMap(p=>c.map(u=>r([...p,...u]))));let l={host:s,port:o,path:Xp,method:"POST",agent:!1};try{let p=await tt(
+    (0,Ry.request)({...l,timeout:ct}),JSON.stringify(n));if(p.resume(),p.statusCode!==200)throw new Error(`the gateway replied with status ${p.statusCode}`)}catch(p){
+    if(p.code!=="ECONNREFUSED")throw p}}async function xy({settings:t,endpointOf:e,passwords:n}){let r={...e(t.local,t.serverPort),...oe("agent",n.used)},s=await ke(
     r,["CLIENT","LIST"],ct,Te);return s.kind!=="reply"?!(s.kind==="refused"&&s.isNotListening):lt(String(s.reply)).some(({field:o})=>o("user")==="default"&&o("cmd")!==
     "NULL"&&!/[MS]/.test(o("flags")))}var Oy=[...Object.keys(Kd),...nc],vx=[["MONITOR"],["SYNC"],["PSYNC","?","-1"],["CLIENT","TRACKING","ON"]],wx=/^ERR (Error in ACL SETUSER|Unmatched parenthesis)/;
-    async function ky(t,e,n){let{accounts:r,knownUsers:s,userPasswords:o}=t,{users:i}=s.list,a=o.ended.filter(u=>u.part===e||!bx(t,u.part)),d=s.names.filter(u=>!i.some(
-    p=>p.name===u)),c=[...d.flatMap(Rx),...r.userCommands(e)];await Promise.all(c.map(u=>cr(n,u)));let l=a.filter(u=>u.part===e&&!d.includes(u.name));return await Ay(
-    t,e,l,u=>cr(n,u)),o.closed(a),e==="server"?Ex(t,n):{rejected:[]}}function bx({plan:t},e){return e==="server"?t.hasServer:t.hasSentinel}function Rx(t){return[["A\
+    async function Py(t,e,n){let{accounts:r,knownUsers:s,userPasswords:o}=t,{users:i}=s.list,a=o.ended.filter(p=>p.part===e||!bx(t,p.part)),d=s.names.filter(p=>!i.some(
+    u=>u.name===p)),c=[...d.flatMap(Rx),...r.userCommands(e)];await Promise.all(c.map(p=>cr(n,p)));let l=a.filter(p=>p.part===e&&!d.includes(p.name));return await Ay(
+    t,e,l,p=>cr(n,p)),o.closed(a),e==="server"?Ex(t,n):{rejected:[]}}function bx({plan:t},e){return e==="server"?t.hasServer:t.hasSentinel}function Rx(t){return[["A\
     CL","SETUSER",t,"reset"],["CLIENT","KILL","USER",t],["ACL","DELUSER",t]]}async function Ex(t,e){let{accounts:n,knownUsers:r}=t,{list:s,version:o}=r.shared;if(s.
     users.length===0&&n.lateDefaultRules.length===0)return{rejected:[]};let[i,a]=await Promise.all([cr(e,["ACL","USERS"]),cr(e,["COMMAND","INFO",...Oy])]),d=Oy.filter(
-    (p,f)=>!a[f]),c=p=>!(/^[+-]/.test(p)&&d.includes(p.slice(1)));if(await cr(e,["ACL","SETUSER","default",...n.lateDefaultRules.filter(c)]),s.users.length>0&&i.some(
-    p=>p.startsWith(Un)))return{rejected:[],isFenced:!0};let l=async(p,f)=>{let m=[...f.split(" ").filter(c),...Bi(t.settings)],[y,g,v]=await Promise.all([My(e,p),e.
-    request(["ACL","SETUSER",p,"reset",...n.passwordRulesOf("server",p),...m]),My(e,p)]);if(g.kind==="error"&&wx.test(g.message))return g.message.replace(/^ERR /,"");
-    if(g.kind!=="reply")throw new Error(he(g));y.some((A,b)=>A&&!v[b])&&await cr(e,["CLIENT","KILL","USER",p])},u=async({name:p,rules:f})=>{let m=await l(p,f);return m===
-    void 0?r.accept(p,f,o):await l(p,r.acceptedRulesOf(p)??rc),m===void 0?[]:{user:p,error:m}};return{rejected:(await Promise.all(s.users.map(u))).flat()}}function My(t,e){
+    (u,f)=>!a[f]),c=u=>!(/^[+-]/.test(u)&&d.includes(u.slice(1)));if(await cr(e,["ACL","SETUSER","default",...n.lateDefaultRules.filter(c)]),s.users.length>0&&i.some(
+    u=>u.startsWith(Un)))return{rejected:[],isFenced:!0};let l=async(u,f)=>{let m=[...f.split(" ").filter(c),...Bi(t.settings)],[y,g,v]=await Promise.all([My(e,u),e.
+    request(["ACL","SETUSER",u,"reset",...n.passwordRulesOf("server",u),...m]),My(e,u)]);if(g.kind==="error"&&wx.test(g.message))return g.message.replace(/^ERR /,"");
+    if(g.kind!=="reply")throw new Error(he(g));y.some((A,b)=>A&&!v[b])&&await cr(e,["CLIENT","KILL","USER",u])},p=async({name:u,rules:f})=>{let m=await l(u,f);return m===
+    void 0?r.accept(u,f,o):await l(u,r.acceptedRulesOf(u)??rc),m===void 0?[]:{user:u,error:m}};return{rejected:(await Promise.all(s.users.map(p))).flat()}}function My(t,e){
     return Promise.all(vx.map(async n=>await t.replyTo(["ACL","DRYRUN",e,...n])==="OK"))}async function cr(t,e){let n=await t.request(e);if(n.kind!=="reply")throw new Error(
-    he(n));return n.reply}var Xi=require("node:crypto");function lr(t,e){return(0,Xi.createHmac)("sha256",e).update(t).digest("hex")}function Py(t,e,n){return lr(`switchover ${t} ${e}`,n)}
+    he(n));return n.reply}var Xi=require("node:crypto");function lr(t,e){return(0,Xi.createHmac)("sha256",e).update(t).digest("hex")}function ky(t,e,n){return lr(`switchover ${t} ${e}`,n)}
     function Es(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,Xi.timingSafeEqual)(n,r)}var Iy=3*1024*1024,zi=class{constructor(e){this.context=e}context;acknowledged=new Map;pending=new Set;send(){let{plan:e,knownUsers:n}=this.context,{shared:r}=n;
     for(let s of new Set([...e.servers,...e.sentinels]))s===e.me||this.pending.has(s)||this.acknowledged.get(s)===r||(this.pending.add(s),this.exchange(s,r).catch(()=>{}).
     finally(()=>this.pending.delete(s)))}async exchange(e,n){let{context:r}=this,s=JSON.stringify(n),o=cs(r.endpointOf(e,r.settings.agentPort),{path:go,method:"POST",
@@ -977,8 +977,8 @@ data:
     nged",{user:o.id,accepted:"both"}))});let s=n.users.map(({id:o})=>[o,n.hashesOf(o)]);this.wanted=JSON.stringify([e.list,e.shared.accepted,s])}saveAcceptedRules(){
     let{knownUsers:e,settings:n}=this.context,{accepted:r}=e.shared;JSON.stringify(r)!==this.saved&&(this.saved=JSON.stringify(r),this.enqueueWrite(()=>by(n.dataDir,
     r)))}async update(e){let{context:n,wanted:r}=this,s=Ki(n,e),o=s?.connectedSince;if(!s||o===void 0)return;let{revision:i}=n.knownUsers.list;this.attempts.set(e,"\
-    running");let a=await ky(n,e,s).catch(()=>{});if(a){let d=this.applied.get(e);this.applied.set(e,{...a,wanted:r,revision:i,connection:o}),d&&d.revision!==i&&n.log(
-    S("users-changed",{id:i,by:e}));for(let{user:c,error:l}of a.rejected)d?.rejected.some(u=>u.user===c&&u.error===l)||n.log(S("user-rules-rejected",{user:c,reason:l}))}
+    running");let a=await Py(n,e,s).catch(()=>{});if(a){let d=this.applied.get(e);this.applied.set(e,{...a,wanted:r,revision:i,connection:o}),d&&d.revision!==i&&n.log(
+    S("users-changed",{id:i,by:e}));for(let{user:c,error:l}of a.rejected)d?.rejected.some(p=>p.user===c&&p.error===l)||n.log(S("user-rules-rejected",{user:c,reason:l}))}
     a&&!a.isFenced?this.attempts.delete(e):this.attempts.set(e,"failed")}async checkDrain(){let{knownUsers:e,plan:n}=this.context;n.hasServer&&await xy(this.context)&&
     e.isDraining&&this.saving(()=>e.extendDrain())}saving(e){try{e()}catch{let{log:n,settings:r}=this.context;n(U(`volume: ${r.passwordsDir} cannot be written, so t\
     he previous users stay in use`))}}logProblem(e,n){if(this.faults.get(e)===n||(this.faults.set(e,n),n===void 0))return;let{userPasswords:r,log:s}=this.context,o=r.
@@ -986,14 +986,14 @@ data:
     isMaster()?this.timer??=setInterval(()=>this.check(),50).unref():(clearInterval(this.timer),this.timer=void 0),1/0}check(){let e=this.redis.runningToken;try{e!==
     void 0&&this.redis.order("check",e)}catch{}}};var xx=2e3,Ny=2e3,Zi=class{constructor(e,n,r){this.context=e;this.volume=n;this.enqueue=r}context;volume;enqueue;checks=new J(xx);tick(e){let n=R(this.context.observed)?.
     loading===!1;return this.checks.startIfDue(e)&&n&&this.volume.isConverting&&this.advance(),this.checks.due}async advance(){let{context:e,volume:n}=this,r=e.transport.
-    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Ny)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],Ny)}};var Ox=6e4,Mx=5e3,kx=500,ea=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
+    localServer;n.hasSnapshot?await r?.replyTo(["CONFIG","SET","appendonly","no"],Ny)&&this.enqueue(()=>n.finishConversion()):await r?.request(["BGSAVE"],Ny)}};var Ox=6e4,Mx=5e3,Px=500,ea=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){return e>=
     this.dueAt&&(this.dueAt=at(e,this.aheadMs===void 0?Mx:Ox),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.all([
-    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=Px(r,s);let o=Math.abs(this.aheadMs??0)>=hs;o!==this.isSkewed&&n(o?S("clock-skewed",{
+    e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=kx(r,s);let o=Math.abs(this.aheadMs??0)>=hs;o!==this.isSkewed&&n(o?S("clock-skewed",{
     aheadMs:Math.round(this.aheadMs??0)}):S("clock-in-sync")),this.isSkewed=o}async query(e){let n=Date.now(),r=await this.servers.link(e)?.replyTo(["INFO","server"]),
-    s=Date.now(),o=Number(Q(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=kx&&Number.isFinite(o)?o-(n+s)/2:void 0}};function Px(t,e){let n=e.
+    s=Date.now(),o=Number(Q(typeof r=="string"?r:"").get("server_time_usec"))/1e3;return s>=n&&s-n<=Px&&Number.isFinite(o)?o-(n+s)/2:void 0}};function kx(t,e){let n=e.
     filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(
     t-o)?t-s:t-o}var Cy=require("node:path");var Ix=6e4,Tx=65536,ta=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;schedule=new J(Ix);get bytes(){return this.
-    status?.limit??this.planned}tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=k((0,Cy.join)(
+    status?.limit??this.planned}tick(e){return this.schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=P((0,Cy.join)(
     e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=this.status?.isLowered,a=o<=s-Tx;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:a}:void 0,
     this.status?.isLowered&&!i&&n(S("memory-limit-lowered",{limitBytes:o,plannedBytes:s}));let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",
     d)}catch{}}};var Ly=["clients","memory","persistence","stats","replication","cpu","commandstats","errorstats","keyspace"];function Dy(t){let e=o=>se(t,o,0),n=(o,i)=>se(Cr(t.
@@ -1006,15 +1006,15 @@ data:
     tat_subscribe","rejected_calls"),"maxmemory-clients":e("evicted_clients"),"client-output-buffer-limit":e("client_output_buffer_limit_disconnections"),maxclients:e(
     "rejected_connections")}}}var Vy=require("node:path");var wl=require("node:path");var _x=.75,Nx=.5,Cx=.1,Lx=.01,Fy=16*2**20;function gl({limit:t,configured:e}){return Math.max(_x*t,wi(e))}function jy(t,e,n){let{limit:r,configured:s,current:o,
     isCache:i}=n;if(!i)return s;let a=[t,...e],d=gl(n);if(o===s&&a.every(({occupied:f})=>f<=d))return s;let c=Nx*(r-d)*Math.max(0,1-t.used/s),l=a.map(({used:f,dataset:m,
-    occupied:y})=>Math.max(f+d+c-y,f-m+Cx*s)),u=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-Fy))),p=Math.min(Lx*s,Fy/2);return u<s&&Math.abs(u-o)<p?o:u}var Wy="maxmemory-lowered.json",Dx=4e5,Sl=100,vl=1e4,Fx=2**18,jx=vl+2e3,$y=["INFO","memory","replication"];function By(t){return JSON.parse(k((0,wl.join)(t,Wy))??
+    occupied:y})=>Math.max(f+d+c-y,f-m+Cx*s)),p=Math.floor(Math.min(s,Math.max(Math.min(...l),t.used-Fy))),u=Math.min(Lx*s,Fy/2);return p<s&&Math.abs(p-o)<u?o:p}var Wy="maxmemory-lowered.json",Dx=4e5,Sl=100,vl=1e4,Fx=2**18,jx=vl+2e3,$y=["INFO","memory","replication"];function By(t){return JSON.parse(P((0,wl.join)(t,Wy))??
     "null")??void 0}function Hy(t,e){let n=By(t);return n?.run===e?n?.configured:void 0}var na=class{constructor(e){this.context=e;this.lowering=By(e.settings.runDir)}context;replicas=new Map;replicasReadAtOffset=0;isScheduled=!1;checkedRun;lowering;get loweredFrom(){
     return this.lowering?.run===this.run?this.lowering?.configured:void 0}tick(){return!this.isScheduled&&(this.isMaster||this.checkedRun!==this.run)&&this.schedule(
     0),this.checkedRun=this.run,1/0}get run(){return this.context.observed.server.run}get isMaster(){return R(this.context.observed)?.role==="master"}schedule(e){if(this.
     isScheduled=this.isMaster||this.loweredFrom!==void 0,!this.isScheduled)return;let n=()=>this.check().catch(r=>(this.context.log(U(`lowering maxmemory: ${r.message}`)),
     vl));setTimeout(async()=>this.schedule(await n()),e).unref()}async check(){let{plan:e,settings:n,clock:r,transport:s}=this.context,o=s.localServer,i=await o?.replyTo(
-    $y);if(!o||typeof i!="string")return Sl;let a=Q(i),d=se(a,"maxmemory",0),c=this.loweredFrom??d,l=Uy(a),u=[...this.replicas.values()].filter(({at:b})=>r.now()-b<
-    jx),p=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:p},m=a.get("role")==="master"?jy(l,u,f):c;await this.
-    apply(o,m,c);let y=[{...l,address:e.me},...u];for(let{address:b,resident:E}of y)E>gl(f)&&s.servers.link(b)?.request(["MEMORY","PURGE"]);let g=m<c,v=se(a,"master\
+    $y);if(!o||typeof i!="string")return Sl;let a=Q(i),d=se(a,"maxmemory",0),c=this.loweredFrom??d,l=Uy(a),p=[...this.replicas.values()].filter(({at:b})=>r.now()-b<
+    jx),u=a.get("maxmemory_policy")?.startsWith("allkeys")===!0,f={limit:n.memory,configured:c,current:d,isCache:u},m=a.get("role")==="master"?jy(l,p,f):c;await this.
+    apply(o,m,c);let y=[{...l,address:e.me},...p];for(let{address:b,resident:E}of y)E>gl(f)&&s.servers.link(b)?.request(["MEMORY","PURGE"]);let g=m<c,v=se(a,"master\
     _repl_offset",0);(g||Math.abs(v-this.replicasReadAtOffset)>=Fx)&&this.readReplicas(v);let A=n.memory-Math.max(...y.map(({resident:b})=>b));return g?Sl:Math.min(
     vl,Math.max(Sl,A/Dx))}readReplicas(e){this.replicasReadAtOffset=e;let{observed:n,transport:r,clock:s}=this.context,o=async i=>{let a=Q(String(await r.servers.link(
     i)?.replyTo($y)));a.get("master_link_status")==="up"&&this.replicas.set(i,{...Uy(a),address:i,at:s.now()})};for(let{address:i,online:a}of R(n)?.replicas??[])a&&
@@ -1026,52 +1026,51 @@ data:
     s.settings.maxmemory}`;return{users:s.users.filter(a=>!o.users.includes(a)&&!r.names.includes(a)),settings:Object.entries({...s.settings,maxmemory:i}).map(([a,d])=>({
     setting:a,found:d,expected:o.settings[a]??d})).filter(({found:a,expected:d})=>a!==d)}}async function Wx(t,e){let[n,r]=await Promise.all([t.replyTo(["ACL","USERS"]),
     t.replyTo(["CONFIG","GET","*"])]);if(!n||!r||!X(n))return;let s=o=>!Dm(o)&&!Ux.some(i=>i.test(o));return{run:e,users:n.map(String).filter(o=>!o.startsWith("repl\
-    ica:")&&!o.startsWith(Un)),settings:Object.fromEntries([..._e(r)].filter(([o])=>s(o)))}}function Bx(t,e){let n=JSON.parse(k(e)??"null");return n?.run===t.run?n:
-    (B(e,JSON.stringify(t)),t)}var Hx=1500;async function ra(t,e){let n=t.filter(r=>!To(r)).map(Mf);return kf([...n,...await Yy(e,Yu)])}function Gy(t){return Yy(t,zu)}async function Yy({local:t,
+    ica:")&&!o.startsWith(Un)),settings:Object.fromEntries([..._e(r)].filter(([o])=>s(o)))}}function Bx(t,e){let n=JSON.parse(P(e)??"null");return n?.run===t.run?n:
+    (B(e,JSON.stringify(t)),t)}var Hx=1500;async function ra(t,e){let n=t.filter(r=>!To(r)).map(Mf);return Pf([...n,...await Yy(e,Yp)])}function Gy(t){return Yy(t,zp)}async function Yy({local:t,
     gatewayPort:e},n){return e===void 0?[]:rr({host:t,port:e,path:n,method:"POST",agent:!1,timeout:Hx}).then(r=>JSON.parse(r)).catch(()=>[])}var As=class{found=new Set;rejections=0;failures=new Map;get names(){return[...this.found].sort()}async add(e,n){let[r,s]=[se(e,"unexpected_error_replies",0),Vx(
-    e)],o=r>this.rejections&&e.get("role")==="slave",i=[...s].filter(([l,u])=>u>(this.failures.get(l)??0));[this.rejections,this.failures]=[r,s];let a=i.map(([l])=>l).
-    filter(l=>!this.found.has(l));if(!o||a.length===0)return[];let d=await n.replyTo(["COMMAND","INFO",...a]),c=a.filter((l,u)=>{let p=d&&X(d)?d[u]:void 0,f=p&&X(p)?
-    p[2]:void 0;return f&&X(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function Vx(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
+    e)],o=r>this.rejections&&e.get("role")==="slave",i=[...s].filter(([l,p])=>p>(this.failures.get(l)??0));[this.rejections,this.failures]=[r,s];let a=i.map(([l])=>l).
+    filter(l=>!this.found.has(l));if(!o||a.length===0)return[];let d=await n.replyTo(["COMMAND","INFO",...a]),c=a.filter((l,p)=>{let u=d&&X(d)?d[p]:void 0,f=u&&X(u)?
+    u[2]:void 0;return f&&X(f)&&f.includes("write")});for(let l of c)this.found.add(l);return c}};function Vx(t){let e=[...t].filter(([n])=>n.startsWith("cmdstat_"));
     return new Map(e.map(([n,r])=>[n.slice(8).toUpperCase(),se(Cr(r),"failed_calls",0)]))}var bl=6e4,Ky=bl+1e4,Xy=5e3,sa=class{baselines=[];latest;increasedAt=new Map;add(e,n){let{counters:r}=e,s=this.latest?.workload.counters,o=s!==void 0&&r.commands<
     s.commands;for(let i of Object.keys(r))s&&r[i]>(o?0:s[i])&&this.increasedAt.set(i,n);this.latest={at:n,workload:e},this.baselines=o?[]:this.baselines.filter(i=>n-
     i.at<Ky),n-(this.baselines.at(-1)?.at??-1/0)>=Xy&&this.baselines.push({at:n,counters:r})}status(e){if(!this.latest||e-this.latest.at>Ky)return;let{at:n,workload:r}=this.
     latest,s=this.baselines.findLast(i=>n-i.at>=Xy)??this.baselines[0],o=s!==void 0&&s.at<n;return{...r,rates:o?wh(s.counters,r.counters,(n-s.at)/1e3):void 0,secondsSince:Object.
-    fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var qx=500,ur=1500,Gx=["SET",mt,"","XX"],oa=class{constructor(e,n,r){this.context=e;this.shouldAcceptWrites=n;this.usersUpdate=r}context;shouldAcceptWrites;usersUpdate;history=new sa;refusal;changedUsers=[];runtimeChanges;rejected=new As;run;firstPermissions=new Map;comparedUpdate;readings=new J(
+    fromEntries([...this.increasedAt].map(([i,a])=>[i,(e-a)/1e3]))}}};var qx=500,pr=1500,Gx=["SET",mt,"","XX"],oa=class{constructor(e,n,r){this.context=e;this.shouldAcceptWrites=n;this.usersUpdate=r}context;shouldAcceptWrites;usersUpdate;history=new sa;refusal;changedUsers=[];runtimeChanges;rejected=new As;run;firstPermissions=new Map;comparedUpdate;readings=new J(
     bl);refreshing;refreshedAt=-1/0;tick(e){if(!this.link)return 1/0;let{run:n}=this.context.observed.server;return this.run!==n&&(this.readings.makeDue(),this.rejected=
     new As,this.firstPermissions.clear()),this.run=n,this.readings.startIfDue(e)&&this.read(),this.readings.due}refresh(){let e=this.context.clock.realNow();return this.
     refreshing||e-this.refreshedAt<qx?this.refreshing:(this.refreshedAt=e,this.refreshing=Promise.all([this.read(),this.testWrite()]).finally(()=>{this.refreshing=void 0}),
-    this.refreshing)}get link(){return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ly],ur);if(e?.kind!=="reply")return;
+    this.refreshing)}get link(){return this.context.transport.localServer}async read(){let e=await this.link?.request(["INFO",...Ly],pr);if(e?.kind!=="reply")return;
     let n=Q(String(e.reply)),r=Dy(n);r.maxClients>0&&this.history.add(r,this.context.clock.now()),await Promise.all([this.readUsers(),this.readChanges(),this.readRejections(
     n)])}async readRejections(e){let n=this.link?await this.rejected.add(e,this.link):[];for(let r of n)this.context.log(S("command-rejected",{command:r}))}async readChanges(){
     let{link:e,context:n}=this,{run:r}=n.observed.server;if(!(!e||r===void 0))try{this.runtimeChanges=await qy(e,n.settings.runDir,r,n.knownUsers)}catch(s){n.log(U(
-    `volume: ${s.message}`))}}async readUsers(){let{userPasswords:e}=this.context,n=this.usersUpdate(),r=await this.link?.request(["ACL","LIST"],ur);if(r?.kind!=="r\
+    `volume: ${s.message}`))}}async readUsers(){let{userPasswords:e}=this.context,n=this.usersUpdate(),r=await this.link?.request(["ACL","LIST"],pr);if(r?.kind!=="r\
     eply"||!X(r.reply))return;n!==this.comparedUpdate&&this.firstPermissions.clear(),this.comparedUpdate=n;let s=r.reply.map(d=>String(d).replace(/ \(~\* [^)]*\)/,"").
     split(" ")),o=s.some(([,d])=>d?.startsWith(Un)),i=n===void 0||n!==this.usersUpdate(),a=o||i?[]:e.users.filter(({parts:d})=>d.includes("server"));this.changedUsers=
-    a.flatMap(({id:d,name:c})=>{let l=s.find(([,p])=>p===c)?.slice(2),u=this.changeOf(c,l,e.hashesOf(d));return u?{name:c,change:u}:[]})}changeOf(e,n,r){if(!n)return"\
+    a.flatMap(({id:d,name:c})=>{let l=s.find(([,u])=>u===c)?.slice(2),p=this.changeOf(c,l,e.hashesOf(d));return p?{name:c,change:p}:[]})}changeOf(e,n,r){if(!n)return"\
     was deleted";let s=n.filter(o=>!/^(on$|off$|#)/.test(o)).join(" ");if(this.firstPermissions.has(e)||this.firstPermissions.set(e,s),r.length!==0){if(n.includes("\
     off"))return"is disabled";if(!r.some(o=>n.includes(`#${o}`)))return"has another password";if(!/\+@write|-@write( -\S+)* \+/.test(s))return s===this.firstPermissions.
-    get(e)?void 0:"has other permissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ie(un(this.context,this.context.settings.
-    local,"test-write")),n=await e.request(Gx,ur);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){
+    get(e)?void 0:"has other permissions"}}async testWrite(){if(!this.shouldAcceptWrites()){this.refusal=void 0;return}let e=new Ie(pn(this.context,this.context.settings.
+    local,"test-write")),n=await e.request(Gx,pr);e.abort(),this.refusal=n.kind==="reply"||!this.shouldAcceptWrites()?void 0:await this.explain(n)}async explain(e){
     if(e.kind==="silent")return{reason:"NoReply",message:"there was no reply in time. A slow command or CLIENT PAUSE blocks it."};let n=he(e),{clients:r=0,maxClients:s=1/0}=this.
     history.status(this.context.clock.now())??{};return n.includes("max number of clients")||r>=s?this.refusal?.reason==="MaxClients"?this.refusal:this.findBusiestHost():
-    {reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],ur),n=e?.kind===
+    {reason:/^[A-Z]+(?= )/.exec(n)?.[0]??"NoConnection",message:n}}async findBusiestHost(){let e=this.link&&await this.link.request(["CLIENT","LIST"],pr),n=e?.kind===
     "reply"?lt(String(e.reply)):[],[r]=await ra(n,this.context.settings);return{reason:"MaxClients",message:r?`${r.connections} of them come from ${r.host}.`:""}}};function zy(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
     rs that generated the manifests.`)}var ia=1,Rl="in use";function Jy(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}
-    function pr(t){return zy(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),ia)}function Qy(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    function ur(t){return zy(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),ia)}function Qy(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
     JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Zy(t,e,n){
     let{master:r,sentinel:s,isChangingMaster:o}=t,i=Yx(t),a=s?.isOutdated?e.outdatedSince??n:void 0,d=r!==void 0&&!r.listsFormerReplica&&!o;if(a!==void 0&&n-a>=1e4||
     d&&s?.isOutdated)return{orders:i,memory:{outdatedSince:a,restartReason:"new-addresses"}};let l=d&&s?.listsFormerReplica?"stale-peer":void 0;return{orders:i,memory:{
     outdatedSince:a,restartReason:l}}}function Yx(t){let{replica:e,master:n,isChangingMaster:r,isUnknownToMaster:s}=t;return!e||!n||e.isSyncing||r?[]:e.usesFormerMaster?
     ["follow-new-address"]:n.listsThisReplicaAsFormer&&!s?["reconnect-to-master"]:[]}var eg=require("node:dns/promises"),Nt=require("node:fs"),El=require("node:net"),Xt=require("node:path"),Al=require("node:timers/promises");var Kx="hosts",Xx=500;async function tg(t){let{settings:e,resolve:n=rg,everyMs:r=Xx}=t,s=ny(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
-    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,Al.setTimeout)(r);await Promise.race([Promise.
-    all(o.map(d)),u]);let p=o.filter(f=>!i.has(f));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check clusterDomain, that the Service exis\
-    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return ng(e,
+    a=new Set,d=async p=>{a.has(p)||i.has(p)||(a.add(p),await n(p).then(u=>i.set(p,u),()=>{}),a.delete(p))};for(;;){let p=(0,Al.setTimeout)(r);await Promise.race([Promise.
+    all(o.map(d)),p]);let u=o.filter(f=>!i.has(f));if(u.length===0)break;t.waiting(`names do not resolve: ${u.join(" ")} (check clusterDomain, that the Service exis\
+    ts, that DNS works, and that the NetworkPolicies allow DNS)`),await p}let c=p=>p.map(u=>i.get(u)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return ng(e,
     l),l}function ng(t,{servers:e,sentinels:n}){B(ll(t),`${e.join(" ")}
     ${n.join(" ")}
     `)}async function rg(t){return(0,El.isIP)(t)!==0?t:(await(0,eg.lookup)(t)).address}function sg(t,e){let n=[...$i(t,e)].filter(([s])=>(0,El.isIP)(s)===0).map(([s,
     o])=>`${o} ${s}`),r=(0,Xt.join)(t.runDir,Kx);(0,Nt.statSync)(r,{throwIfNoEntry:!1})?.isDirectory()&&(0,Nt.rmdirSync)(r),(0,Nt.writeFileSync)(r,`${["127.0.0.1 lo\
     calhost","::1 localhost",...n].join(`
-    `)}
 immutable: true
 ---
 apiVersion: v1
@@ -1088,58 +1087,59 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-agent-3e73ce18
+  name: secure-agent-1360e6de
 data:
   agent.cjs.part2: |
-    `,{mode:420})}var zx=5e3,xl="former-addresses.json",Ol="sentinel.outdated";function aa(t){return JSON.parse(k((0,Xt.join)(t,xl))??"{}")}function og(t){return(0,Nt.existsSync)(
+    `)}
+    `,{mode:420})}var zx=5e3,xl="former-addresses.json",Ol="sentinel.outdated";function aa(t){return JSON.parse(P((0,Xt.join)(t,xl))??"{}")}function og(t){return(0,Nt.existsSync)(
     (0,Xt.join)(t,xl))}function ig(t){return(0,Nt.existsSync)((0,Xt.join)(t,Ol))}function ag(t){H((0,Xt.join)(t,Ol))}async function dg(t,e){let{settings:n,resolve:r=rg,
-    everyMs:s=zx}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,o[u]])),d=Object.keys(aa(n.runDir)),c;for(;;){
-    await(0,Al.setTimeout)(s);let l={};for(let p of Object.keys(a)){let f=await r(p).catch(()=>{});f!==void 0&&(l[p]=f)}let u=Qy({current:a,resolved:l,former:d,now:performance.
-    now()},c);if(c=u.pending,!!u.adopt)return Jx(n,a,u.adopt),u.adopt}}function Jx(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
+    everyMs:s=zx}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,p)=>[l,o[p]])),d=Object.keys(aa(n.runDir)),c;for(;;){
+    await(0,Al.setTimeout)(s);let l={};for(let u of Object.keys(a)){let f=await r(u).catch(()=>{});f!==void 0&&(l[u]=f)}let p=Qy({current:a,resolved:l,former:d,now:performance.
+    now()},c);if(c=p.pending,!!p.adopt)return Jx(n,a,p.adopt),p.adopt}}function Jx(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
     entries(aa(r)),...o].filter(([c])=>!Object.values(s).includes(c));B((0,Xt.join)(r,xl),JSON.stringify(Object.fromEntries(a))),sn((0,Xt.join)(r,Ol),"");let d=c=>c.
     map(l=>s[l]);ng(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var cg=1e3,da=class{constructor(e,n){this.context=e;this.hooks=n}context;hooks;schedule=new J(cg);memory={};isRunning=!1;isRelayCurrent=!1;tick(e){return this.schedule.
     startIfDue(e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,plan:n,clock:r,
     log:s,transport:o}=this.context,i=o.localServer;e.isDurable&&!e.tls&&!this.isRelayCurrent&&(this.isRelayCurrent=await i?.replyTo(["CLIENT","KILL","USER","gatewa\
     y"])!==void 0);let a=r.now(),{usage:d,master:c}=await this.observe();!e.tls&&!d.isUnknownToMaster&&await i?.replyTo(["CONFIG","SET","replica-announce-ip",n.me]);
-    let{orders:l,memory:u}=Zy(d,this.memory,r.now());this.memory=u,this.hooks.requestRestart(u.restartReason,a);for(let p of l)s(S("address-repair",{order:p,master:c})),
-    p==="reconnect-to-master"?await i?.replyTo(["CLIENT","KILL","TYPE","master"]):this.hooks.reapplyRole()}async observe(){let{plan:e,memberNames:n}=this.context,{canonical:r,
+    let{orders:l,memory:p}=Zy(d,this.memory,r.now());this.memory=p,this.hooks.requestRestart(p.restartReason,a);for(let u of l)s(S("address-repair",{order:u,master:c})),
+    u==="reconnect-to-master"?await i?.replyTo(["CLIENT","KILL","TYPE","master"]):this.hooks.reapplyRole()}async observe(){let{plan:e,memberNames:n}=this.context,{canonical:r,
     isFormer:s}=n,o=m=>m?.role==="replica"?r(m.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),d=o(await i())??a?.master,l=(d===
-    void 0?void 0:(await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),u=await i(),p=u!==void 0&&d!==e.me&&o(u)===d&&d!==void 0;return{usage:{replica:p?
-    {usesFormerMaster:s(u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).includes(e.me)},sentinel:a,
-    isUnknownToMaster:p&&await this.isUnknownTo(d),isChangingMaster:this.hooks.isChangingMaster()},master:d}}async isUnknownTo(e){let{settings:n,plan:r}=this.context;
-    return!n.isDurable||n.tls?!1:!(await rr({host:e,port:n.agentPort,path:"/status",timeout:cg}).then(pr).catch(()=>{}))?.known?.plan.servers.includes(r.me)}async observeSentinel(){
+    void 0?void 0:(await this.info(d))?.replicas)?.map(({address:m})=>m).filter(s),p=await i(),u=p!==void 0&&d!==e.me&&o(p)===d&&d!==void 0;return{usage:{replica:u?
+    {usesFormerMaster:s(p.master),isSyncing:p.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.map(r).includes(e.me)},sentinel:a,
+    isUnknownToMaster:u&&await this.isUnknownTo(d),isChangingMaster:this.hooks.isChangingMaster()},master:d}}async isUnknownTo(e){let{settings:n,plan:r}=this.context;
+    return!n.isDurable||n.tls?!1:!(await rr({host:e,port:n.agentPort,path:"/status",timeout:cg}).then(ur).catch(()=>{}))?.known?.plan.servers.includes(r.me)}async observeSentinel(){
     let{settings:e,plan:n,memberNames:r,transport:s}=this.context;if(!n.hasSentinel)return;let o=await s.askSentinel("MASTER"),i=await s.askSentinel("REPLICAS");if(!o||
-    !i)return;let{host:a}=ut(o).master;return{master:r.canonical(a),isOutdated:ig(e.runDir)||r.isFormer(a),listsFormerReplica:pt(i).some(d=>r.isFormer(d.host))}}async info(e){
-    let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persistence"]);return typeof n=="string"?ho(n):void 0}};var lg=1e4,Qx=5e3;function ug(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=Qx?Ml({staleVoteSince:o},
+    !i)return;let{host:a}=pt(o).master;return{master:r.canonical(a),isOutdated:ig(e.runDir)||r.isFormer(a),listsFormerReplica:ut(i).some(d=>r.isFormer(d.host))}}async info(e){
+    let n=await this.context.transport.servers.link(e)?.replyTo(["INFO","replication","persistence"]);return typeof n=="string"?ho(n):void 0}};var lg=1e4,Qx=5e3;function pg(t,e){let{now:n,seesMasterUp:r,others:s}=t,{staleVoteSince:o=n}=e;return r?s.some(i=>i.includes("master_down"))?n-o<=Qx?Ml({staleVoteSince:o},
     "waiting for a stale master_down vote to expire"):{memory:{},orders:[{do:"clear-votes"}],log:[S("sentinel-reconnects",{reason:"stale-votes"})],why:"clearing sta\
     le master_down votes"}:Ml({},"the local Sentinel has no stale master_down vote"):Ml({},"the local Sentinel does not reply, considers the master down, or is in a\
-     failover")}function Ml(t,e){return{memory:t,orders:[],why:e}}var ca=class{constructor(e,n=ug){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new J(lg);tick(e){return this.schedule.startIfDue(
+     failover")}function Ml(t,e){return{memory:t,orders:[],why:e}}var ca=class{constructor(e,n=pg){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new J(lg);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(e),this.schedule.due}poll(e){let{host:n}=this;n.askEntries(r=>{n.requestRestart(r.hasStalePeer?"stale-peer":void 0,e);let{
     memory:s,orders:o,log:i=[],why:a}=this.decide({now:n.now(),...r},this.memory);this.memory=s,this.why=a;for(let d of i)n.log(d);o.length>0&&n.clearVotes()})}};var Zx=1e4,eO="0".repeat(40),la=class{constructor(e,n){this.context=e;this.requestRestart=n}context;requestRestart;get sentinelRuns(){return this.context.observed.
     sentinel.state==="running"}now(){return this.context.clock.now()}log(e){this.context.log(e)}async askEntries(e){let{transport:n}=this.context,[r,s]=await Promise.
-    all([n.askSentinel("MASTER"),n.askSentinel("SENTINELS")]),o=ut(r),i=o.master.flags.join(",")==="master",a=X(s)&&s.some(c=>tO(this.context,c)),d=i&&(a||await this.
+    all([n.askSentinel("MASTER"),n.askSentinel("SENTINELS")]),o=pt(r),i=o.master.flags.join(",")==="master",a=X(s)&&s.some(c=>tO(this.context,c)),d=i&&(a||await this.
     listsStaleReplica(o));e({seesMasterUp:i,others:$r(s).map(({flags:c})=>c),hasStalePeer:d})}async clearVotes(){let{plan:e,settings:n,transport:r}=this.context,{masterName:s,
-    redisPort:o}=n,i=r.sentinels.link(e.nearest),a=$r(await r.askSentinel("SENTINELS"));for(let{id:d,host:c,port:l}of a.filter(({flags:u})=>u.includes("master_down"))){
-    let u=[eO,d].map(p=>[c,l,p,0,s,e.me,o,0]);await i?.runAll(u.map(p=>["PUBLISH","__sentinel__:hello",p.join(",")]))}}async listsStaleReplica(e){let{plan:n,memberNames:r,
+    redisPort:o}=n,i=r.sentinels.link(e.nearest),a=$r(await r.askSentinel("SENTINELS"));for(let{id:d,host:c,port:l}of a.filter(({flags:p})=>p.includes("master_down"))){
+    let p=[eO,d].map(u=>[c,l,u,0,s,e.me,o,0]);await i?.runAll(p.map(u=>["PUBLISH","__sentinel__:hello",u.join(",")]))}}async listsStaleReplica(e){let{plan:n,memberNames:r,
     transport:s}=this.context;if(e.replicaCount<n.servers.length)return!1;let o=await s.askSentinel("REPLICAS"),a=await s.servers.link(r.canonical(e.master.host))?.
-    replyTo(["INFO","replication"]);if(!o||!a)return!1;let d=Gd(Q(String(a)));return pt(o).filter(c=>c.flags.includes("s_down")&&!qi(this.context,c)).some(({host:c,
-    port:l})=>!d.some(u=>u.host===c&&u.port===l))}};function tO(t,e){let n=_e(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!Vi(t,r)&&Number(n.get("last-h\
+    replyTo(["INFO","replication"]);if(!o||!a)return!1;let d=Gd(Q(String(a)));return ut(o).filter(c=>c.flags.includes("s_down")&&!qi(this.context,c)).some(({host:c,
+    port:l})=>!d.some(p=>p.host===c&&p.port===l))}};function tO(t,e){let n=_e(e),r={id:n.get("runid")??"",host:n.get("ip")??""};return!Vi(t,r)&&Number(n.get("last-h\
     ello-message"))>Zx}var mg=require("node:fs"),hg=require("node:path");var nO={"hide-user-data-from-log":{version:"7.4.0"},"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"red\
-    is",version:"8.6.0"},"repl-rdb-channel":{engine:"redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"}},pg={redis:"8.2.2",valkey:"\
+    is",version:"8.6.0"},"repl-rdb-channel":{engine:"redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"}},ug={redis:"8.2.2",valkey:"\
     8.1.4"};function rO(t){return nO[t]}function sO(t,e,n){let r=rO(t);return!r||(r.engine??e)===e&&$n(n,r.version)}function fg(t,e,n){let r=t.split(`
     `),s=o=>[o,o.split(" ",1).join()].every(i=>sO(i,e,n));return r.filter(s).join(`
-    `)}var oO=5e3,ua=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,mg.readFileSync)((0,hg.join)(e.settings.configDir,"redis.conf"),"u\
+    `)}var oO=5e3,pa=class{constructor(e){this.context=e;this.isConfigured=/^activedefrag /m.test((0,mg.readFileSync)((0,hg.join)(e.settings.configDir,"redis.conf"),"u\
     tf8"))}context;isConfigured;settledRun;retryAt=-1/0;tick(e){let{run:n}=this.context.observed.server,r=this.context.transport.localServer;return!this.isConfigured&&
     n!==this.settledRun&&e>=this.retryAt&&r&&(this.retryAt=e+oO,this.enable(r).then(s=>{s&&(this.settledRun=n)})),1/0}async enable(e){let{engine:n}=this.context.settings,
-    r=await e.replyTo(["INFO","server"]),s=Q(String(r)).get(`${n}_version`);if(s===void 0)return!1;let o=pg[n];if(!$n(s,o))return this.giveUp(`it can crash versions\
+    r=await e.replyTo(["INFO","server"]),s=Q(String(r)).get(`${n}_version`);if(s===void 0)return!1;let o=ug[n];if(!$n(s,o))return this.giveUp(`it can crash versions\
      before ${o}`);let i=await e.request(["CONFIG","SET","activedefrag","yes"]);return i.kind!=="error"||i.message.startsWith("BUSY")?i.kind==="reply":this.giveUp(i.
-    message)}giveUp(e){return this.context.log(S("defragmentation-off",{reason:e})),!0}};var ma=require("node:fs"),Ms=require("node:fs/promises"),Os=require("node:path");var iO=2e3,aO=200,pa=class{constructor(e,n,r){this.context=e;this.configured=n;this.isLeftToRelay=r}context;configured;isLeftToRelay;sent;retryAt=-1/0;marks=0;apply(){
+    message)}giveUp(e){return this.context.log(S("defragmentation-off",{reason:e})),!0}};var ma=require("node:fs"),Ms=require("node:fs/promises"),Os=require("node:path");var iO=2e3,aO=200,ua=class{constructor(e,n,r){this.context=e;this.configured=n;this.isLeftToRelay=r}context;configured;isLeftToRelay;sent;retryAt=-1/0;stamps=0;apply(){
     let{observed:e,transport:n,clock:r,plan:s}=this.context,{run:o}=e.server,i=this.wanted,a=s.isDurable?void 0:this.configured,d=this.sent&&this.sent.run===o?this.
     sent.policy:a;if(d===i||!n.localServer||o===void 0||r.now()<this.retryAt)return d;let c=n.localServer.request(["CONFIG","SET","appendfsync",i],iO),l={run:o,policy:i,
-    done:c.then(({kind:u})=>{u==="reply"||!l||(l.policy=void 0,this.retryAt=r.now()+aO)})};return this.sent=l,i}async withServerFsync(e){this.marks++,this.apply(),await this.
-    sent?.done,(!this.context.plan.isDurable||this.sent?.policy==="always")&&await e(),this.marks--,this.apply()}get wanted(){return this.marks===0&&this.isLeftToRelay()?
-    "no":this.configured==="always"||Y(this.context.observed).some(({isDurable:e})=>e)?"always":this.configured}};var yg=5e3,xs=2e3,dO="keep-settings",fa=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,ma.readFileSync)((0,Os.join)(s.configDir,
-    i),"utf8");r.hasServer&&(this.expectedServer=jm(o("redis.conf"))),this.expectedServer?.get("appendonly")==="yes"&&(this.fsync=new pa(e,`${this.expectedServer.get(
+    done:c.then(({kind:p})=>{p==="reply"||!l||(l.policy=void 0,this.retryAt=r.now()+aO)})};return this.sent=l,i}async withServerFsync(e){this.stamps++,this.apply(),
+    await this.sent?.done,(!this.context.plan.isDurable||this.sent?.policy==="always")&&await e(),this.stamps--,this.apply()}get wanted(){return this.stamps===0&&this.
+    isLeftToRelay()?"no":this.configured==="always"||Y(this.context.observed).some(({isDurable:e})=>e)?"always":this.configured}};var yg=5e3,xs=2e3,dO="keep-settings",fa=class{constructor(e,n){this.context=e;this.host=n;let{plan:r,settings:s}=e,o=i=>(0,ma.readFileSync)((0,Os.join)(s.configDir,
+    i),"utf8");r.hasServer&&(this.expectedServer=jm(o("redis.conf"))),this.expectedServer?.get("appendonly")==="yes"&&(this.fsync=new ua(e,`${this.expectedServer.get(
     "appendfsync")}`,()=>n.isFsyncLeftToRelay())),r.hasSentinel&&(this.expectedSentinel=$m(o("sentinel.conf"),s.quorum))}context;host;checks=new J(yg);changes=new Map;expectedServer;expectedSentinel;fsync;wasRemoved=!1;get status(){
     let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,...r})=>{let s=r.isRestored?ms*1e3:2*yg;return e-n<s?[r]:[]})}tick(e){let n=this.
     fsync?.apply();return this.checks.startIfDue(e)&&Promise.all([this.checkServer(n),this.checkSentinel()]).catch(r=>this.host.log(U(`restoring settings: ${r.message}`))),
@@ -1151,12 +1151,12 @@ data:
     e),!0))}async checkSentinel(){let{plan:e,settings:n,transport:r}=this.context,s=r.sentinels.link(e.nearest);if(!this.expectedSentinel||s?.connectedSince===void 0)
     return;let o=this.host.downAfter(),[i,a]=await Promise.all([s.request(["SENTINEL","MASTER",n.masterName],xs),s.request(["SENTINEL","DEBUG"],xs)]);if(a.kind==="r\
     eply"){let l=os(_e(n.sentinelDebug),_e(a.reply));await this.restore(s,["SENTINEL","DEBUG"],l)}if(i.kind==="reply"){let l=_e(i.reply);o!==void 0&&o===this.host.downAfter()&&
-    await this.reapplyIfChanged("down-after",l,Fm,String(o));let p=os(this.expectedSentinel,l);await this.restore(s,["SENTINEL","SET",n.masterName],p),l.get("flags")?.
+    await this.reapplyIfChanged("down-after",l,Fm,String(o));let u=os(this.expectedSentinel,l);await this.restore(s,["SENTINEL","SET",n.masterName],u),l.get("flags")?.
     includes("s_down")&&await this.checkSentinelLogin(s)}let d=i.kind==="error"&&i.message.includes("No such master"),c=d&&this.wasRemoved;this.wasRemoved=d,c&&await this.
     handle({setting:"monitor",found:"none",expected:n.masterName},()=>this.monitorAgain())}async checkSentinelLogin(e){let{settings:n,passwords:r}=this.context,s=await(0,Ms.readFile)(
     (0,Os.join)(n.dataDir,"sentinel","sentinel.conf"),"utf8"),o=[r.used,r.accepted??r.used].map(i=>oe("sentinel",i));for(let i of["user","password"]){let a=i==="use\
-    r"?"auth-user":"auth-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",l=c]=o.map(f=>f[i]);if([c,l].some(f=>[f,kt(f)].includes(d)))continue;
-    let u=["SENTINEL","SET",n.masterName,a,c],p={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(p,()=>e.runAll([u],xs))}}async monitorAgain(){
+    r"?"auth-user":"auth-pass",[,d=""]=new RegExp(`^sentinel ${a} \\S+ (.*)$`,"m").exec(s)??[],[c="",l=c]=o.map(f=>f[i]);if([c,l].some(f=>[f,Pt(f)].includes(d)))continue;
+    let p=["SENTINEL","SET",n.masterName,a,c],u={setting:a,found:`another ${i}`,expected:`the topology's ${i}`};await this.handle(u,()=>e.runAll([p],xs))}}async monitorAgain(){
     let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,Os.join)(e,"sentinel","sentinel.conf"),i=this.context.observed.sentinels.get(this.context.
     plan.nearest)?.view,a=this.context.clock.now();if(i){let{currentEpoch:d}=si(await(0,Ms.readFile)(o,"utf8"),n),c=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,`\
     sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${d}`];await(0,Ms.appendFile)(o,`
@@ -1164,10 +1164,10 @@ data:
     `)}
     `)}return this.host.requestRestart("monitor-removed",a),!0}async restore(e,n,r){for(let s of r)await this.handle(s,()=>e.runAll([[...n,s.setting,s.expected]],xs))}async handle(e,n){
     let{settings:r,clock:s}=this.context,o=!(0,ma.existsSync)((0,Os.join)(r.runDir,dO))&&await n();this.changes.set(e.setting,{...e,isRestored:o,seenAt:s.now()}),this.
-    host.log(S(o?"setting-restored":"setting-not-restored",e))}};var kl=require("node:net"),Pl=require("node:path");var Mn=require("node:crypto"),wg=require("node:fs"),bg=require("node:net"),ha=require("node:path");var cO="Create the Secret, or add the missing key to it",lO="1.3.6.1.5.5.7.3.1",uO="1.3.6.1.5.5.7.3.2";function fr(t,e){let n={};for(let[i,a]of Object.entries(re))
+    host.log(S(o?"setting-restored":"setting-not-restored",e))}};var Pl=require("node:net"),kl=require("node:path");var Mn=require("node:crypto"),wg=require("node:fs"),bg=require("node:net"),ha=require("node:path");var cO="Create the Secret, or add the missing key to it",lO="1.3.6.1.5.5.7.3.1",pO="1.3.6.1.5.5.7.3.2";function fr(t,e){let n={};for(let[i,a]of Object.entries(re))
     try{n[i]=(0,wg.readFileSync)((0,ha.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,ha.join)(t,a)} cannot be read (${c}). Make it read\
-    able for the pod's group`}:{missing:!0,fault:`${(0,ha.join)(t,a)} is missing. ${cO}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:pO({cert:r,key:s,ca:o},
-    e)}}catch(i){return{fault:i.message}}}function pO(t,{host:e,asClient:n,now:r}){let s=gg(t.cert,re.cert),o=gg(t.ca,re.ca),[i]=s;if(!i.checkPrivateKey(fO(t.key)))
+    able for the pod's group`}:{missing:!0,fault:`${(0,ha.join)(t,a)} is missing. ${cO}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:uO({cert:r,key:s,ca:o},
+    e)}}catch(i){return{fault:i.message}}}function uO(t,{host:e,asClient:n,now:r}){let s=gg(t.cert,re.cert),o=gg(t.ca,re.ca),[i]=s;if(!i.checkPrivateKey(fO(t.key)))
     throw new Error(`${re.key} does not match the certificate in ${re.cert}. Use the key that the certificate was issued for`);let a=mO(s,o);for(let c of a)hO(c,r);
     yO(i,e),gO(i,n);let d=(0,Mn.createHash)("sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.
     parse(c)))}}function gg(t,e){let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains n\
@@ -1181,7 +1181,7 @@ data:
     ait, or correct the node's clock`)}function Rg({cert:t},e){return Eg(new Mn.X509Certificate(t),e)}function Eg(t,e){return((0,bg.isIP)(e)===0?t.checkHost(e):t.checkIP(
     e))!==void 0}function yO(t,e){if(Eg(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does \
     not include this pod's host name ${e}. Its names are ${r}`)}function gO({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(lO))throw new Error("the \
-    certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(uO))throw new Error("the certificate is not valid for a cli\
+    certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth");if(e&&!t.includes(pO))throw new Error("the certificate is not valid for a cli\
     ent. Issue it with extendedKeyUsage clientAuth as well, or remove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}
     function vg(t){return new Date(t).toISOString().replace(".000Z","Z")}function Ag(t){return`'${(t??"").split(`
     `).join(", ")}'`}var xg=5e3;function Og(){return{polledAt:Number.NEGATIVE_INFINITY}}function Mg(t,e){let{current:n,polledAt:r,server:s,sentinel:o,announcesAddresses:i}=t;if(e.settled===
@@ -1191,65 +1191,65 @@ data:
     n?"announces-ip-addresses":c},orders:d,why:"the local Sentinel restarts when it is its turn, and all other Sentinels are healthy"}}return a?{memory:{settled:n,polledAt:r},
     orders:[],log:[S("certificate-in-use",{id:n})],why:Rl}:{memory:{polledAt:r},orders:d,why:"the server is loading the certificate"}}var ya=class{constructor(e,n=Mg){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=Og();schedule=new J(xg);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;inUse={};tick(e){
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,inUse:s}=this,{hasServer:o,hasSentinel:i}=n.plan,
-    a=i&&n.sentinelRuns,d=a&&n.announcesAddresses,c={...s,current:e,polledAt:r,hasServer:o,sentinelRuns:a,announcesAddresses:d},{memory:l,orders:u,log:p=[],why:f}=this.
-    decide(c,this.memory);this.memory=l,this.why=f,n.requestRestart(l.restartReason,l.polledAt);for(let m of p)n.log(m);for(let m of u)m.do==="load"?n.loadCertificate():
+    a=i&&n.sentinelRuns,d=a&&n.announcesAddresses,c={...s,current:e,polledAt:r,hasServer:o,sentinelRuns:a,announcesAddresses:d},{memory:l,orders:p,log:u=[],why:f}=this.
+    decide(c,this.memory);this.memory=l,this.why=f,n.requestRestart(l.restartReason,l.polledAt);for(let m of u)n.log(m);for(let m of p)m.do==="load"?n.loadCertificate():
     this.poll()}poll(){if(this.isPolling)return;this.isPolling=!0;let e=this.host.now();this.host.askCertificates(n=>{this.isPolling=!1,this.inUse=n,this.polledAt=e})}};var ga=864e5,SO=14*ga,Sa=class{constructor(e,n,r){this.context=e;this.tlsStore=n;this.requestRestart=r;this.stamp=this.readStamp()}context;tlsStore;requestRestart;driver=new ya(
     this);ignored;stamp="";replicas=[];warnedAt=-1/0;get status(){return{why:this.driver.why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.
     floor((this.tlsStore.current.expiresAt-Date.now())/ga*10)/10,...this.ignored!==void 0&&{ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.
     context.plan}get sentinelRuns(){return this.context.observed.sentinel.state==="running"}get announcesAddresses(){let{plan:e,memberNames:n,transport:r}=this.context,
-    {master:s}=r.sentinels.reportedBy(e.nearest);return(s===void 0?this.replicas:[s,...this.replicas]).some(i=>(0,kl.isIP)(i)!==0&&(0,kl.isIP)(n.canonical(i))===0)}now(){
+    {master:s}=r.sentinels.reportedBy(e.nearest);return(s===void 0?this.replicas:[s,...this.replicas]).some(i=>(0,Pl.isIP)(i)!==0&&(0,Pl.isIP)(n.canonical(i))===0)}now(){
     return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.context.settings.tls?.transition&&this.readReplicas(),
-    this.tlsStore.current.id}async readReplicas(){this.replicas=pt(await this.context.transport.askSentinel("REPLICAS")).map(({host:e})=>e)}readFiles(){let e=this.readStamp();
+    this.tlsStore.current.id}async readReplicas(){this.replicas=ut(await this.context.transport.askSentinel("REPLICAS")).map(({host:e})=>e)}readFiles(){let e=this.readStamp();
     if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;let{value:o,fault:i}=fr(s.dir,dr(n,s));if(!o){
     i!==this.ignored&&r(S("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;return}if(this.ignored=void 0,o.id!==this.tlsStore.
     current.id)try{this.tlsStore.activate(o),r(S("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){this.stamp="",r(U(`certifica\
     te: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>SO||e-this.warnedAt<ga)return;this.warnedAt=e;let s=Number((r/ga).toFixed(
     1));this.context.log(S("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}async loadCertificate(){let{plan:e,log:n,transport:r}=this.context,s=Object.
     entries(jc(this.tlsStore.config.dir)).flat(),o=await r.servers.link(e.me)?.request(["CONFIG","SET",...s]);o?.kind==="error"&&n(U(`the server rejected the new ce\
-    rtificate: ${o.message}`))}askCertificates(e){let n=k((0,Pl.join)(this.context.settings.dataDir,"sentinel","sentinel.conf"))??"",r=ul(/^tls-cert-file .*$/m.exec(
+    rtificate: ${o.message}`))}askCertificates(e){let n=P((0,kl.join)(this.context.settings.dataDir,"sentinel","sentinel.conf"))??"",r=pl(/^tls-cert-file .*$/m.exec(
     n)?.[0]??"");Promise.all([this.askServer(),this.isOwnAccepted()]).then(([s,o])=>e({server:s,sentinel:r,isSentinelUntrusted:!o}))}async askServer(){let{plan:e,transport:n}=this.
-    context,r=e.hasServer?n.servers.link(e.me):void 0;return ul(String(await r?.replyTo(["CONFIG","GET","tls-cert-file"])))}async isOwnAccepted(){let{plan:e,settings:n,
-    endpointOf:r}=this.context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await Pe(s,["PING"],ct,Te)).kind!=="untrusted"}readStamp(){let e=this.
-    context.settings.tls?.dir??"";return Object.values(re).map(n=>Pr((0,Pl.join)(e,n))).join(" ")}};var vO=1e3,kg=1e4,wO=2e3,bO=6e5,Pg=500;function Ig(t,e){let{now:n,plan:r}=t,s=R(t);if(s?.role!=="master"||r.minReplicas===0)return h(RO,"this server is not a ma\
+    context,r=e.hasServer?n.servers.link(e.me):void 0;return pl(String(await r?.replyTo(["CONFIG","GET","tls-cert-file"])))}async isOwnAccepted(){let{plan:e,settings:n,
+    endpointOf:r}=this.context;if(!e.hasSentinel)return!0;let s=r(e.nearest,n.sentinelPort);return(await ke(s,["PING"],ct,Te)).kind!=="untrusted"}readStamp(){let e=this.
+    context.settings.tls?.dir??"";return Object.values(re).map(n=>kr((0,kl.join)(e,n))).join(" ")}};var vO=1e3,Pg=1e4,wO=2e3,bO=6e5,kg=500;function Ig(t,e){let{now:n,plan:r}=t,s=R(t);if(s?.role!=="master"||r.minReplicas===0)return h(RO,"this server is not a ma\
     ster, or minReplicasToWrite is 0");let o=r.downAfter+vO;if(s.replicas.filter(({online:f,lagMs:m})=>f&&m<o).length>=r.minReplicas)return h(Il(e,!0),"enough repli\
-    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:Pg};if(r.sentinels.filter(f=>!Z(t.sentinels.get(f),n)).
-    length>=_(r.sentinels.length))return h(Il(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
-    c>=bO;if(!u&&n-c>=kg)return h(Il(e),"isolated: clients were redirected to the other side of the partition",a);let p=n-l>=wO;return{memory:{hadReplicas:!0,sentAt:u?
-    n:c,droppedAt:p?n:l,isSentinelStopped:!0},orders:p?[{do:"drop-clients"}]:[],needs:a,why:"isolated: redirecting clients to the other side of the partition",log:u?
-    [S("clients-redirected",{seconds:kg/1e3,reason:"master-isolated"})]:void 0,again:Pg}}var RO={};function Il(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
+    cas are connected");if(!e.hadReplicas)return h(e,"no replica has connected yet");let a={own:1e3,sentinels:kg};if(r.sentinels.filter(f=>!Z(t.sentinels.get(f),n)).
+    length>=_(r.sentinels.length))return h(Il(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,p=c===void 0||n-
+    c>=bO;if(!p&&n-c>=Pg)return h(Il(e),"isolated: clients were redirected to the other side of the partition",a);let u=n-l>=wO;return{memory:{hadReplicas:!0,sentAt:p?
+    n:c,droppedAt:u?n:l,isSentinelStopped:!0},orders:u?[{do:"drop-clients"}]:[],needs:a,why:"isolated: redirecting clients to the other side of the partition",log:p?
+    [S("clients-redirected",{seconds:Pg/1e3,reason:"master-isolated"})]:void 0,again:kg}}var RO={};function Il(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.
     hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var EO=2e3,Tg=150;function va({realNow:t,wallClockOffset:e=0}){return Dn(t+e)}function _g(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=_(r.sentinels.
     length),c=D(t,i),l=b=>({...h(b,"requesting the Sentinels' votes",{sentinels:0}),again:20});if(!r.isDurable&&zs(t,i))return h({...e,outcome:"failed"},"a Sentinel\
      is performing the failover");if(s-i>=EO)return h({...e,outcome:"failed"},Nn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=va(t))return h({...e,outcome:"failed"},
-    "a Sentinel reports an epoch that only a forged message can produce");let u=[...t.sentinels.values()];if(a===void 0){let b=u.every(M=>M.askedAt>=i||Z(M,s,Tg));if(c.
+    "a Sentinel reports an epoch that only a forged message can produce");let p=[...t.sentinels.values()];if(a===void 0){let b=p.every(M=>M.askedAt>=i||Z(M,s,Tg));if(c.
     answered<d||!(r.isDurable||b))return l(e);let E={epoch:Math.max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(E),orders:[{do:"ask-votes",epoch:E.epoch,number:E.
-    number}]}}let p=b=>b.vote?.order===a&&(r.isDurable||N(b,i)),f=u.filter(p).flatMap(({vote:b})=>b??[]),m=f.filter(({leader:b,epoch:E})=>b===o&&E===e.epoch).length;
-    if(m>=d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=u.filter(b=>!p(b)&&b.contact==="answered"&&!Z(b,s,Tg));if(f.length<d||m+y.length>=d)return l(
+    number}]}}let u=b=>b.vote?.order===a&&(r.isDurable||N(b,i)),f=p.filter(u).flatMap(({vote:b})=>b??[]),m=f.filter(({leader:b,epoch:E})=>b===o&&E===e.epoch).length;
+    if(m>=d)return h({...e,outcome:"won"},`elected in epoch ${e.epoch}`);let y=p.filter(b=>!u(b)&&b.contact==="answered"&&!Z(b,s,Tg));if(f.length<d||m+y.length>=d)return l(
     e);let g=Math.max(e.epoch,...f.map(b=>b.epoch))+1,v=f.filter(b=>b.epoch>=e.epoch&&b.leader!==o),A=v.some(({leader:b})=>v.filter(E=>E.leader===b).length>=d&&b!==
     "*"&&!(r.isDurable&&r.sentinelIds.includes(b)));return h({epoch:g,since:s,outcome:A?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var AO=16e3,xO=1e3,wa={own:250,servers:250},mr=h(void 0,"the master makes progress, or this pod cannot judge that");function Ng(t,e,n){let{plan:r}=t,s=R(t);if(!n||
     (s?s.role!=="replica"||s.loading:n.server!=="stopped"))return mr;let{epoch:o,master:i,isWritable:a}=MO(t,n);if(!a||i===void 0||i===r.ordinal||n.ballot.epoch>o)return mr;
-    let d=e?.epoch===o?e:void 0,c=!s||!nn(s);return!(c&&!kO(t,s,i))&&!PO(t,n,i,d)?!c&&L(t,i)?mr:{...mr,needs:{servers:c?500:1e3}}:IO(t,n,i)?mr:OO(t,d,o,i)}function OO(t,e,n,r){
+    let d=e?.epoch===o?e:void 0,c=!s||!nn(s);return!(c&&!PO(t,s,i))&&!kO(t,n,i,d)?!c&&L(t,i)?mr:{...mr,needs:{servers:c?500:1e3}}:IO(t,n,i)?mr:OO(t,d,o,i)}function OO(t,e,n,r){
     let{now:s}=t,o=R(t),i=C(t,r),a=Cg(t),d=e&&{...e,waitedMs:e.waitedMs+TO(t,e.countedAt)};if(d&&_O(t,d,a))return{...mr,needs:wa};let c=d??{epoch:n,since:s,waitedMs:0,
-    countedAt:s,fromOffset:a},l=Math.max(c.since,s-xO),u=o?.linkUp?T(t.servers.get(i??""),l):void 0,p={...c,countedAt:s,masterOffset:c.masterOffset??u?.offset};return p.
-    suspectsMaster||p.waitedMs<Lg(t,p,a)?h(p,"the replica waits for the master's writes",wa):{...h({...p,suspectsMaster:!0},"the master makes no progress",wa),log:[
-    S("master-suspected",{master:i,epoch:n,receivedBytes:Math.max(0,a-p.fromOffset)})]}}function MO(t,e){return e.server!=="stopped"||e.term.epoch===e.ballot.epoch?
-    e.term:(P(t).find(({term:n})=>n.epoch===e.ballot.epoch)??e).term}function kO(t,e,n){let r=t.servers.get(C(t,n)??"");if(!r)return!0;let s=t.now-j;if(Z(r,t.now)||
+    countedAt:s,fromOffset:a},l=Math.max(c.since,s-xO),p=o?.linkUp?T(t.servers.get(i??""),l):void 0,u={...c,countedAt:s,masterOffset:c.masterOffset??p?.offset};return u.
+    suspectsMaster||u.waitedMs<Lg(t,u,a)?h(u,"the replica waits for the master's writes",wa):{...h({...u,suspectsMaster:!0},"the master makes no progress",wa),log:[
+    S("master-suspected",{master:i,epoch:n,receivedBytes:Math.max(0,a-u.fromOffset)})]}}function MO(t,e){return e.server!=="stopped"||e.term.epoch===e.ballot.epoch?
+    e.term:(k(t).find(({term:n})=>n.epoch===e.ballot.epoch)??e).term}function PO(t,e,n){let r=t.servers.get(C(t,n)??"");if(!r)return!0;let s=t.now-j;if(Z(r,t.now)||
     r.askedAt<s||r.contact==="refused")return!1;let o=T(r,s);if(!o)return!0;let i=o.replicas.some(({address:a})=>a===t.plan.me);return e&&!e.linkUp&&!i&&!L(t,n)?!1:
-    o.role==="master"&&!(e?.linkUp&&o.offset>(e.receivedOffset??e.offset))}function PO(t,e,n,r){let{plan:s,now:o}=t;if(!s.isDurable||!R(t)?.linkUp)return!1;let i=L(
+    o.role==="master"&&!(e?.linkUp&&o.offset>(e.receivedOffset??e.offset))}function kO(t,e,n,r){let{plan:s,now:o}=t;if(!s.isDurable||!R(t)?.linkUp)return!1;let i=L(
     t,n),a=t.servers.get(C(t,n)??"");return r&&a&&!ot(a)&&Cg(t)<(r.masterOffset??1/0)?!0:i?!!(e.replication?.delaysReplies||e.replication?.lagging.includes(e.ordinal)):
-    Z(a,o)}function Cg(t){let e=R(t);return e?.receivedOffset??e?.offset??0}function IO(t,e,n){let r=[e,...P(t)].map(({ordinal:i})=>i);if(!Me(r,t.plan.servers.length))
+    Z(a,o)}function Cg(t){let e=R(t);return e?.receivedOffset??e?.offset??0}function IO(t,e,n){let r=[e,...k(t)].map(({ordinal:i})=>i);if(!Me(r,t.plan.servers.length))
     return!0;let{server:s,isStopping:o}=L(t,n)??{};return o&&s==="running"&&!t.plan.isDurable?!0:s==="busy"||s==="unresponsive"&&Ei(t,e)}function TO(t,e){let{now:n,
     server:r,busySince:s}=t,o=$(t);if(r.state!=="running"||!o)return n-e;if(s!==void 0)return 0;let i=(d,c)=>Math.max(0,c-Math.max(d+wa.own,e)),a=i(o.askedAt,o.answeredAt??
     e)+i(o.pendingSince??n,n);return Math.max(0,n-e-a)}function _O(t,e,n){let{waitedMs:r,fromOffset:s,masterOffset:o=1/0}=e;if(n>=o&&r<=t.plan.maxLag)return!0;let i=Math.
     max(r,Lg(t,e,n));return n-s>=AO*i/1e3}function Lg({plan:t},{fromOffset:e},n){return t.isDurable||n<=e?t.downAfter:2*t.downAfter}function Dg(t,e){if(e.suspectedEpoch!==
-    e.ballot.epoch||e.server!=="running")return!1;let n=[e,...P(t)].filter(o=>o.suspectedEpoch===e.suspectedEpoch),{servers:r,quorum:s}=t.plan;return n.length>=Math.
+    e.ballot.epoch||e.server!=="running")return!1;let n=[e,...k(t)].filter(o=>o.suspectedEpoch===e.suspectedEpoch),{servers:r,quorum:s}=t.plan;return n.length>=Math.
     max(_(r.length),Math.min(s,r.length-1))}var NO=5e3,CO=3e3,LO=2e3,DO=1e3;function Fg(t,e,n,r,s){let{plan:o}=t,i=n.master===e.ordinal,a=i?r:L(t,n.master,1.2*At);if(a&&jO(a,n,i))return h({reason:"server-\
     exited",isOwn:i},"the master's process has exited");if(a?.server==="stopped"&&!a.isPreparing)return h({reason:"server-exited",isOwn:i,afterMs:o.downAfter},"the \
-    master's process is not running");if(n.isWritable!==x(t)){let u=n.isWritable&&!(i&&WO(t))?DO:0,p={own:20,servers:20,reconnect:10};return h({reason:"phase-change\
-    d",preferred:n.master,isOwn:i,afterMs:u},"the phase has changed",p)}if(i)return n.isWritable?$O(t,n):ba;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
+    master's process is not running");if(n.isWritable!==x(t)){let p=n.isWritable&&!(i&&WO(t))?DO:0,u={own:20,servers:20,reconnect:10};return h({reason:"phase-change\
+    d",preferred:n.master,isOwn:i,afterMs:p},"the phase has changed",u)}if(i)return n.isWritable?$O(t,n):ba;let d=a!==void 0&&a.server!=="unresponsive"&&!s;if(!n.isWritable)
     return d?ba:h({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=d?{reason:"no-progress",suspects:[a.ordinal]}:{reason:"master-down"};if(Dg(
     t,r))return h(c,"a majority of the servers receives nothing from the master");let l=d?o.downAfter+CO:void 0;return FO(t,n,{...c,afterMs:l},s)}function FO(t,e,n,r){
     let{plan:s,now:o}=t,i=R(t),a=i!==void 0&&nn(i)&&!r;if(!(!a&&n.reason==="master-down"||N(t.sentinels.get(s.nearest),o-j)?.subjectivelyDown))return ba;let c={sentinels:100,
-    servers:500};if(a&&ot(t.servers.get(C(t,e.master)??""))||!Ra(t,e.epoch)){let{answered:u}=D(t,o-j),f=u<_(s.sentinels.length)?Nn(t,u):"Waiting for the Sentinels t\
+    servers:500};if(a&&ot(t.servers.get(C(t,e.master)??""))||!Ra(t,e.epoch)){let{answered:p}=D(t,o-j),f=p<_(s.sentinels.length)?Nn(t,p):"Waiting for the Sentinels t\
     o agree";return h(void 0,`the master, server ${e.master}, does not reply. ${f}`,c)}return h(n,"a quorum of the Sentinels considers the master down",c)}function jO(t,{
     epoch:e},n){if(t.server==="recovering")return!0;let r=n||t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&r&&!t.isLeading&&!t.isPreparing}
     var ba=h(void 0,"the master is up");function Ra({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=N(o,n-j);i?.subjectivelyDown&&i.epoch>=r&&s++}
@@ -1258,46 +1258,46 @@ data:
     let i=Wr(t,o.master)===void 0?0:NO,d={reason:UO(t,e)?"master-disputed":"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return h(d,`a Sen\
     tinel reports ${o.master} as master`,{sentinels:200})}return ba}function UO(t,e){let{plan:n,now:r,sentinels:s}=t;if(n.isDurable)return!1;if(Y(t).some(d=>d.term.
     epoch>e.epoch&&d.term.master!==n.ordinal))return!0;let o=r-j,i=T(t.servers.get(n.me),o)?.replicas??[],a=({master:d,epoch:c})=>c>e.epoch&&(Wr(t,d)??n.ordinal)!==
-    n.ordinal&&!i.some(({address:l,online:u,lagMs:p})=>l===d&&u&&p<=LO);return[...s.values()].flatMap(d=>N(d,o)??[]).some(a)}function WO(t){let e=R(t);return e?.role!==
+    n.ordinal&&!i.some(({address:l,online:p,lagMs:u})=>l===d&&p&&u<=LO);return[...s.values()].flatMap(d=>N(d,o)??[]).some(a)}function WO(t){let e=R(t);return e?.role!==
     "replica"?!1:ze(t).every(n=>{let r=T(t.servers.get(n),t.now-j);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var BO=1e4,HO=750,VO={own:250,servers:250},qO=128,Aa={samples:[],replicas:[]};function jg(t,e){let{plan:n,agents:r,now:s}=t,o=R(t);if(!o||o.role!=="master"&&o.replicas.
-    length===0)return h(Aa,"not master");let{replicationId:i,offset:a}=o,d=e.replicationId===i?e:Aa,c=$(t)?.answeredAt??s,l={offset:a,at:c},u=d.samples.at(-1)?.offset===
-    a?d.samples:[...d.samples,l],p=[];for(let y of new Set([...n.servers.keys(),...r.keys()])){let g=d.replicas.find(v=>v.ordinal===y);y!==n.ordinal&&p.push(GO(t,o,
-    y,u,g))}p.sort((y,g)=>g.offset-y.offset);let f={replicationId:i,replicas:p,samples:YO(u,p.at(-1)?.offset??a)};return p.some(({isAcknowledging:y,lagMs:g})=>y&&g>=
+    length===0)return h(Aa,"not master");let{replicationId:i,offset:a}=o,d=e.replicationId===i?e:Aa,c=$(t)?.answeredAt??s,l={offset:a,at:c},p=d.samples.at(-1)?.offset===
+    a?d.samples:[...d.samples,l],u=[];for(let y of new Set([...n.servers.keys(),...r.keys()])){let g=d.replicas.find(v=>v.ordinal===y);y!==n.ordinal&&u.push(GO(t,o,
+    y,p,g))}u.sort((y,g)=>g.offset-y.offset);let f={replicationId:i,replicas:u,samples:YO(p,u.at(-1)?.offset??a)};return u.some(({isAcknowledging:y,lagMs:g})=>y&&g>=
     HO)?h(f,"a replica may be falling behind",VO):h(f,"no replica is falling behind")}function GO(t,e,n,r,s){let o=C(t,n),i=Ue(t),a=xa(t.plan),d=e.replicas.filter(g=>g.
-    online&&g.address===o),c=s?.offset??0,l=-1/0;for(let g of d)c=Math.max(c,g.offset),g.offset>0&&(l=Math.max(l,i-g.lagMs-kr));let u=t.servers.get(o);u?.info?.linkUp&&
-    u.info.replicationId===e.replicationId&&(c=Math.max(c,u.info.offset),l=Math.max(l,u.infoAt)),c=Math.min(c,e.offset);let p=r.findIndex(g=>g.offset>c),f=r[p]?.at??
-    1/0,m=Math.max(0,i-f),y=p<0?i:r[p-1]?.at??-1/0;return{ordinal:n,address:o,offset:c,lagMs:m,caughtUpAt:Math.max(y,s?.caughtUpAt??-1/0),isOnline:d.length>0,isAcknowledging:d.
+    online&&g.address===o),c=s?.offset??0,l=-1/0;for(let g of d)c=Math.max(c,g.offset),g.offset>0&&(l=Math.max(l,i-g.lagMs-Pr));let p=t.servers.get(o);p?.info?.linkUp&&
+    p.info.replicationId===e.replicationId&&(c=Math.max(c,p.info.offset),l=Math.max(l,p.infoAt)),c=Math.min(c,e.offset);let u=r.findIndex(g=>g.offset>c),f=r[u]?.at??
+    1/0,m=Math.max(0,i-f),y=u<0?i:r[u-1]?.at??-1/0;return{ordinal:n,address:o,offset:c,lagMs:m,caughtUpAt:Math.max(y,s?.caughtUpAt??-1/0),isOnline:d.length>0,isAcknowledging:d.
     some(g=>g.lagMs<=a),isSlow:l>f,isLagging:d.length>0&&m>(s?.isLagging?.75*a:a)}}function YO(t,e){let n=t.filter(({offset:i})=>i>e);if(n.length<=qO)return n;let r=i=>n.
     at(-1).at-n[i].at+1,s=i=>r(i-1)/r(i+1),o=1;for(let i=2;i<n.length-1;i++)s(i)<s(o)&&(o=i);return n.toSpliced(o,1)}function xa({maxLag:t}){return t||BO}function $g({
     replicas:t},{minReplicas:e}){return t.filter(({isAcknowledging:n})=>n)[e-1]}var KO=1500;function Ug(t,e,n,r){if(!n?.term.isWritable)return;let{epoch:s}=n.term;if(n.isLeading&&e.replicas.length>0){let a=zO(t,e,s,r);return XO(t,e)?{epoch:s,
     lagging:[],unpromotable:[],...a,delaysReplies:!0}:a}let o=L(t,n.term.master),i=o?.isLeading?o.replication:o?.replication??n.replication;return i?.epoch===s?i:void 0}
     function XO({plan:t},e){let n=t.isDurable?$g(e,t):void 0;return n?.isSlow===!0&&n.lagMs>=t.maxLag/2}function zO(t,{replicas:e},n,r){let{minReplicas:s,maxLag:o,persistent:i,
-    isDurable:a}=t.plan,d=R(t),c=s>0?e.filter(({isLagging:p})=>p):[];if(r&&d&&i&&!a){let p=Oa(e.filter(({lagMs:m})=>m>=KO)),f={id:d.replicationId,offset:d.offset};return{
-    epoch:n,lagging:Oa(c),unpromotable:p,stoppedAt:f}}let l=e.find(({isOnline:p})=>p);if(!l||c.length===0)return;let u=c.filter(({isSlow:p,lagMs:f})=>p&&(!l.isLagging||
-    f-l.lagMs>o/2));return{epoch:n,lagging:Oa(c),unpromotable:Oa(u)}}function Oa(t){return t.map(({ordinal:e})=>e).sort()}function Wg(t,e){let n=Math.max(...e.map(({
+    isDurable:a}=t.plan,d=R(t),c=s>0?e.filter(({isLagging:u})=>u):[];if(r&&d&&i&&!a){let u=Oa(e.filter(({lagMs:m})=>m>=KO)),f={id:d.replicationId,offset:d.offset};return{
+    epoch:n,lagging:Oa(c),unpromotable:u,stoppedAt:f}}let l=e.find(({isOnline:u})=>u);if(!l||c.length===0)return;let p=c.filter(({isSlow:u,lagMs:f})=>u&&(!l.isLagging||
+    f-l.lagMs>o/2));return{epoch:n,lagging:Oa(c),unpromotable:Oa(p)}}function Oa(t){return t.map(({ordinal:e})=>e).sort()}function Wg(t,e){let n=Math.max(...e.map(({
     term:d})=>d.epoch)),r=e.filter(({replication:d})=>d?.epoch===n&&d.stoppedAt),s=r.flatMap(({replication:d})=>d?.stoppedAt??[]),o=e.find(({ordinal:d,position:c})=>c&&
     d===r[0]?.term.master),{wasMaster:i,repair:a}=o?.position??{};return o&&(!i||a==="shortened"||o.server==="incompatible")?t:t.filter(({ordinal:d,position:c})=>d===
-    o?.ordinal||s.every(({id:l,offset:u})=>c?.stream?.id===l&&c.stream.offset>=u))}function Bg(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,l=[i,...[...s.values()].map(({report:I})=>I)],u=l.filter(({term:I})=>I.master!==
-    void 0),p=u.filter(I=>wt(I,a.term.lineage)),f=u.filter(({position:I})=>I?.epoch!==0||I.isUnreadable),m=f.filter(I=>!p.includes(I)).map(({ordinal:I})=>I);if(ks(t)&&
+    o?.ordinal||s.every(({id:l,offset:p})=>c?.stream?.id===l&&c.stream.offset>=p))}function Bg(t,e,n){let{plan:r,agents:s,now:o}=t,{own:i,best:a,missing:d,since:c}=e,l=[i,...[...s.values()].map(({report:I})=>I)],p=l.filter(({term:I})=>I.master!==
+    void 0),u=p.filter(I=>wt(I,a.term.lineage)),f=p.filter(({position:I})=>I?.epoch!==0||I.isUnreadable),m=f.filter(I=>!u.includes(I)).map(({ordinal:I})=>I);if(Ps(t)&&
     m.length>0&&m.length>=f.length/2)return`the volumes of ${de([a.ordinal,...m].sort())} are from different topologies. ${Ht}`;if(d.length===0||o-c>=r.whenAbandonedAfter)
-    return;let y=I=>Tl(t,I),g=a.position.epoch>0,v=p.reduce((I,{term:Oe})=>Oe.epoch>I.epoch?Oe:I,a.term);if(g&&d.includes(v.master??-1)&&!(r.isDurable&&v.isWritable))
+    return;let y=I=>Tl(t,I),g=a.position.epoch>0,v=u.reduce((I,{term:Oe})=>Oe.epoch>I.epoch?Oe:I,a.term);if(g&&d.includes(v.master??-1)&&!(r.isDurable&&v.isWritable))
     return y(`the last master, server ${v.master}, is not back`);if(n)return;let A=`${de(d)} may have newer data`,b=Math.min(_(r.servers.length),r.hasSentinel?1/0:l.
-    length),E=p.length<l.length,M=p.filter(({ordinal:I})=>!(E&&d.includes(I)));return ks(t)&&l.some(({term:I})=>I.lineage!==void 0)&&M.length<b?y(E?`a volume is new\
-    , and ${A}`:A):g&&x(t)&&a.term.isWritable&&!_l(t,a)?y(A):void 0}function ks({plan:t,incarnation:e}){return t.whenEmpty!=="start"&&!q(e?.record)}function Tl({plan:t},e){
+    length),E=u.length<l.length,M=u.filter(({ordinal:I})=>!(E&&d.includes(I)));return Ps(t)&&l.some(({term:I})=>I.lineage!==void 0)&&M.length<b?y(E?`a volume is new\
+    , and ${A}`:A):g&&x(t)&&a.term.isWritable&&!_l(t,a)?y(A):void 0}function Ps({plan:t,incarnation:e}){return t.whenEmpty!=="start"&&!q(e?.record)}function Tl({plan:t},e){
     return`${e}. Another server can be promoted after ${t.whenAbandonedAfter/1e3} s`}function _l(t,{address:e,position:n}){let{master:r}=D(t,t.now-j);return r===e&&
-    n.wasMaster===!0&&n.repair!=="shortened"}function hr(t,e,n){return n===e.ordinal?e:L(t,n)}function Ps(t,e,n){return hr(t,e,n)?.server}function Ge({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&
-    t.epoch<e.epoch)}function Ma(t,{position:e},n){let r=({ordinal:c,term:l,position:{file:u,estimate:p=0}})=>{if(!u)return e.estimate!==void 0&&p>e.estimate;let f=l.
-    master===c?{...u,bytes:0}:u;return!(e.file&&on(e.file,f)>=0)},s=({position:c})=>e.wasMaster&&e.repair!=="shortened"&&e.epoch>=c.maxEpoch,o=c=>e.epoch===0||!s(c)&&
+    n.wasMaster===!0&&n.repair!=="shortened"}function hr(t,e,n){return n===e.ordinal?e:L(t,n)}function ks(t,e,n){return hr(t,e,n)?.server}function Ge({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&
+    t.epoch<e.epoch)}function Ma(t,{position:e},n){let r=({ordinal:c,term:l,position:{file:p,estimate:u=0}})=>{if(!p)return e.estimate!==void 0&&u>e.estimate;let f=l.
+    master===c?{...p,bytes:0}:p;return!(e.file&&on(e.file,f)>=0)},s=({position:c})=>e.wasMaster&&e.repair!=="shortened"&&e.epoch>=c.maxEpoch,o=c=>e.epoch===0||!s(c)&&
     r(c),i=t.filter(c=>c.position.isUnreadable&&o(c));if(i.length===0)return;let a=de(i.map(({ordinal:c})=>c).sort()),d=n.length>0?` Waiting for ${de(n)}.`:"";return{
     waitsFor:`the data files of ${a} cannot be read, and no reachable server has their data.${d} See the runbook 'A damaged data file'`}}function Lt(t){return t.length===
     0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${de(t)}, which may have the newest data`}}function Is({ordinal:t,position:e}){
     return{master:t,position:e}}var JO=3e3;function Hg(t,e){let{best:n,promises:r,own:s,expected:o,lastTerm:i,since:a}=e,d={choice:Is(n),isCertain:Fn(n,r)},c=QO(t,e);if(c.length>0)return{waitsFor:Tl(
-    t,`${de(c)} may have newer data`)};if(d.isCertain&&Ge(n))return d;let l=p=>!Ge(n)&&Ps(t,s,p)==="loading",u=o.filter(p=>l(p)||ZO(t,p,n,i.master,a));return u.length>
-    0?Lt(u):eM(t,e)??d}function QO(t,e){let{own:n,best:r,ranked:s,promises:o,missing:i,expected:a,since:d}=e;if(t.now-d>=t.plan.whenAbandonedAfter||!ks(t)||r.position.
-    epoch===0)return[];let l=({term:y})=>y.master!==void 0;if(Ge(r)&&Fn(r,o.filter(l)))return[];let u=({term:y,position:g})=>y.isWritable&&g.isSnapshot&&g.epoch>r.position.
-    epoch;if(s.some(u))return i;let p=({term:y,position:g})=>(y.isWritable||g.epoch===0?g:y).epoch,f=Math.max(...s.map(p)),m=[n,...Y(t)].filter(y=>l(y)&&y.term.epoch>
+    t,`${de(c)} may have newer data`)};if(d.isCertain&&Ge(n))return d;let l=u=>!Ge(n)&&ks(t,s,u)==="loading",p=o.filter(u=>l(u)||ZO(t,u,n,i.master,a));return p.length>
+    0?Lt(p):eM(t,e)??d}function QO(t,e){let{own:n,best:r,ranked:s,promises:o,missing:i,expected:a,since:d}=e;if(t.now-d>=t.plan.whenAbandonedAfter||!Ps(t)||r.position.
+    epoch===0)return[];let l=({term:y})=>y.master!==void 0;if(Ge(r)&&Fn(r,o.filter(l)))return[];let p=({term:y,position:g})=>y.isWritable&&g.isSnapshot&&g.epoch>r.position.
+    epoch;if(s.some(p))return i;let u=({term:y,position:g})=>(y.isWritable||g.epoch===0?g:y).epoch,f=Math.max(...s.map(u)),m=[n,...Y(t)].filter(y=>l(y)&&y.term.epoch>
     f);return m.some(({term:y})=>y.epoch>r.term.epoch)?i:a.filter(y=>m.some(g=>g===hr(t,n,y)))}function ZO(t,e,n,r,s){let{now:o}=t,i=C(t,e),a=t.servers.get(i??""),d=T(
-    a,Math.max(s,o-j)),c=Ge(n),{isSnapshot:l,estimate:u=0}=n.position,p=d!==void 0&&Uo(d)&&d.offset>u;return l&&p&&ks(t)?!0:d?d.role==="master"||d.priority>0&&(!c||
+    a,Math.max(s,o-j)),c=Ge(n),{isSnapshot:l,estimate:p=0}=n.position,u=d!==void 0&&Uo(d)&&d.offset>p;return l&&u&&Ps(t)?!0:d?d.role==="master"||d.priority>0&&(!c||
     x(t)&&d.offset>(n.position.stream?.offset??0)):!a||c&&e===r?!1:a.askedAt>=s&&!Z(a,o)?ot(a)&&!c:o-s<JO||Ea(t,i,s)}function eM(t,{promises:e,since:n,best:r,missing:s}){
     let{plan:o,now:i}=t,a=Me(e.map(({ordinal:l})=>l),o.servers.length);if(!a&&(o.isDurable||!x(t)))return Lt(s);if(!x(t)||Ge(r)||e.every(({position:l})=>l.maxEpoch===
     0))return;let d=Ma(e,r,s);if(d)return d;if(nM(e,r))return{waitsFor:tM};if(r.position.epoch>0)return a||_l(t,r)?void 0:Lt(s);if(o.whenEmpty!=="start")return{waitsFor:`\
@@ -1305,20 +1305,20 @@ data:
     let c=s.filter(l=>rM(t,l));if(c.length>0)return Lt(c);if(!(s.length===0||i-n>=o.whenEmptyAfter))return{waitsFor:`no reachable server has data. An empty master s\
     tarts after ${o.whenEmptyAfter/1e3} s`}}var tM="the data files have lost their ends, so their positions cannot be read. See the runbook 'A damaged data file'";function nM(t,{
     position:e}){let n=t.map(({position:r})=>r).filter(r=>r!==e&&r.epoch>0);return e.repair==="shortened"&&n.some(({file:r,repair:s})=>!e.file||!r&&s==="shortened")}
-    function rM({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??""):void 0;return N(o,e-j)!==void 0&&Z(n.get(t.servers[s]??""),e)}var qg=2e3;function ka(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=dM(e),i=aM(t,s,o);if(i)return i;let a=sM(t,e)?Wg(o,[s,...r]):o,d=Math.max(n.servers.length,...Mr(
-    [s,...r].map(({membership:v})=>v))),c=[...Array(d).keys()].filter(v=>!r.some(A=>A.ordinal===v)),l=r.reduce((v,{term:A})=>A.epoch>v.epoch?A:v,s.term),[u]=a;if(!u)
-    return Lt(c);let p=c.filter(v=>!(Ge(u)&&cM(t,e,v,u))),f={...e,ranked:a,best:u,missing:c,expected:p,lastTerm:l},m=iM(t,f);if(m)return m;let y=uM(t,f),g=Ge(u)?void 0:
+    function rM({plan:t,now:e,servers:n,sentinels:r},s){let o=t.hasSentinel?r.get(t.sentinels[s]??""):void 0;return N(o,e-j)!==void 0&&Z(n.get(t.servers[s]??""),e)}var qg=2e3;function Pa(t,e){let{plan:n}=t,{promises:r,own:s}=e,o=dM(e),i=aM(t,s,o);if(i)return i;let a=sM(t,e)?Wg(o,[s,...r]):o,d=Math.max(n.servers.length,...Mr(
+    [s,...r].map(({membership:v})=>v))),c=[...Array(d).keys()].filter(v=>!r.some(A=>A.ordinal===v)),l=r.reduce((v,{term:A})=>A.epoch>v.epoch?A:v,s.term),[p]=a;if(!p)
+    return Lt(c);let u=c.filter(v=>!(Ge(p)&&cM(t,e,v,p))),f={...e,ranked:a,best:p,missing:c,expected:u,lastTerm:l},m=iM(t,f);if(m)return m;let y=pM(t,f),g=Ge(p)?void 0:
     Bg(t,f,y);return g?{waitsFor:g}:y?oM(f):Hg(t,f)}function sM(t,{own:e,since:n}){let r=hr(t,e,e.term.master),s=r!==void 0&&r.server!=="recovering"&&!te(r);return t.
     now-n<t.plan.whenAbandonedAfter*(s?2:1)}function oM({ranked:t,promises:e,best:n,missing:r}){let s=t.find(o=>Fn(o,e));return s?{choice:Is(s),isCertain:!0}:fM(e,n,
-    r)}function iM(t,e){let{best:n,own:r,missing:s,expected:o,lastTerm:i,since:a}=e,d=pM(t,i,a),c=o.filter(u=>{let p=Ps(t,r,u);return u!==d&&(p==="running"||p==="st\
-    opped"&&!Ge(n))});return c.length>0&&lM(t,n,a)?Lt(c):i.epoch===0&&s.includes(0)&&Ps(t,r,0)!==void 0?Lt([0]):void 0}function aM(t,e,n){let r=Om(t,e)&&n.find(({ordinal:o})=>o===
+    r)}function iM(t,e){let{best:n,own:r,missing:s,expected:o,lastTerm:i,since:a}=e,d=uM(t,i,a),c=o.filter(p=>{let u=ks(t,r,p);return p!==d&&(u==="running"||u==="st\
+    opped"&&!Ge(n))});return c.length>0&&lM(t,n,a)?Lt(c):i.epoch===0&&s.includes(0)&&ks(t,r,0)!==void 0?Lt([0]):void 0}function aM(t,e,n){let r=Om(t,e)&&n.find(({ordinal:o})=>o===
     t.plan.ordinal);if(r)return{choice:{...Is(r),isForced:!0},isCertain:!1};let s=xm(t);return s===void 0?void 0:{waitsFor:`an operator has chosen server ${s}`}}function dM(t){
     let{promises:e,suspects:n=[]}=t,r=e.filter(({server:f})=>f!=="incompatible"),s=f=>Number(r.some(m=>gM(f,m.position))),o=[...r].sort((f,m)=>s(f)-s(m)||mM(m,f,t)),
     i=o.filter(({ordinal:f})=>!n.includes(f)),[a]=i,d=a?.position.wasMaster&&a.position.epoch===o[0]?.position.epoch;if(a!==void 0&&a.term.epoch>=(o[0]?.position.epoch??
-    0)&&(Ge(a)||d))return[...new Set([...i,...o])];if(a===o[0])return o;let l=i.filter(f=>Ge(f)&&Fn(f,e)),p=e.length>=t.own.size&&e.every(({position:f})=>f.epoch>0)&&
-    a?.position.stream?[a]:[];return[...new Set([...l,...p,...o])]}function cM(t,{own:e,suspects:n,since:r},s,o){let i=hr(t,e,s);return!i||i.ballot.epoch<o.ballot.epoch||
+    0)&&(Ge(a)||d))return[...new Set([...i,...o])];if(a===o[0])return o;let l=i.filter(f=>Ge(f)&&Fn(f,e)),u=e.length>=t.own.size&&e.every(({position:f})=>f.epoch>0)&&
+    a?.position.stream?[a]:[];return[...new Set([...l,...u,...o])]}function cM(t,{own:e,suspects:n,since:r},s,o){let i=hr(t,e,s);return!i||i.ballot.epoch<o.ballot.epoch||
     !x(t)?!1:n?.includes(s)||i.disk?.hasFailed?!0:te(i)&&!te(o)&&t.now-r>=qg}function lM({now:t,incarnation:e},n,r){return t-r<qg||q(e?.record)&&n.position.epoch===
-    0}function uM({plan:t,incarnation:e},{lastTerm:n}){return t.isDurable&&n.isWritable&&!q(e?.record)}function pM(t,e,n){let{master:r}=e;if(!(r===void 0||r===t.plan.
+    0}function pM({plan:t,incarnation:e},{lastTerm:n}){return t.isDurable&&n.isWritable&&!q(e?.record)}function uM(t,e,n){let{master:r}=e;if(!(r===void 0||r===t.plan.
     ordinal||e.isWritable!==x(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function fM(t,e,n){let r=Ma(t,e,n);return r||{waitsFor:`no reachable server prov\
     ably has every confirmed write. ${n.length>0?`Waiting for ${de(n)}`:"Data has been lost on at least one server"}. ${Ht}`}}function mM(t,e,{preferred:n,prompt:r}){
     let s=o=>Number(o(t)??0)-Number(o(e)??0);return hM(t,e)||s(({ordinal:o})=>o===n)||s(({canServe:o,ballot:i})=>i.epoch>1&&o)||s(({skipped:o})=>!o)||s(({position:o})=>o.
@@ -1332,84 +1332,84 @@ data:
     let{isSnapshot:n,wasMaster:r,received:s,epoch:o,estimate:i=0}=t.position;return!n||!r||s||e.received||e.epoch===0?!1:e.stream?Math.min(e.stream.offset,no(t.term,
     e.stream.id))>i:e.isSnapshot===!0&&e.maxEpoch>o&&Number(e.estimate)>i}var Gg=300,Nl=1500,Yg={running:3e3,stopped:3e4,loading:6e5},Kg=200,SM=1200,Xg=300,vM=3e3,wM={servers:200,sentinels:500},bM=100;function zg(t,e,n,r){let{member:s,
     own:o,switchover:i,isNodeLost:a}=n,d=cn(s);if(!d){let{sealedSince:f=t.now}=e,y=t.now-f>=Kg?RM(t,e.election,n):e.election;return xM(t,{...e,sealedSince:f,election:y},
-    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",AM(t,e,d)):e,u=Fg(t,s,d,o,a),p=r.add("detection",u)??i??EM(t,d,o);return p?Zg(t,l,n,p,r.
-    nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:l},u.why)}function RM(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=so(n.ballot,[r,...Y(t)]).
+    n,r)}let l=e.sealedSince!==void 0||e.election!==void 0?r.add("election",AM(t,e,d)):e,p=Fg(t,s,d,o,a),u=r.add("detection",p)??i??EM(t,d,o);return u?Zg(t,l,n,u,r.
+    nextNumber):h({failover:l.attempt?{...l,attempt:void 0}:l},p.why)}function RM(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=so(n.ballot,[r,...Y(t)]).
     filter(({position:o})=>o.stream);return{...e,prompt:s.map(({ordinal:o})=>o)}}function EM(t,e,n){let r=e.master===n.ordinal?n:L(t,e.master),o=!(r?.isLeading||r?.
     isPreparing||n.hasCaughtUp)||x(t)&&t.override?.loadsCopy;return Rn(t)&&o?{reason:"manual-promotion",isOwn:!0}:void 0}function AM(t,{election:e,lastCrashMs:n},r){
     let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==o)||e.reason==="switchover"||!r.isWritable)return h({lastCrashMs:n},"finished");let{
     reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[C(t,o),C(t,e.oldMaster)];return{...h({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[S("failover-completed",
     {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:l,afterMs:d})]}}function xM(t,e,n,r){let{plan:s}=t,{member:o,own:i}=n,{ballot:a,choice:d}=o,c=E=>Zg(t,e,n,
-    E,r.nextNumber),l=E=>h({failover:{...e,attempt:void 0}},E),u=Qg(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
-    no master`,u),again:100}),a.epoch===0){let E=IM(t,e.sealedSince);return E?c(E):l("waiting for server 0 to start the new topology")}if(a.isWritable!==x(t))return c(
-    {reason:"phase-changed",afterMs:Nl});let p=d?.master===s.ordinal?i:L(t,d?.master);if(p?.isPreparing){let E=`server ${p.ordinal} has been elected, and is startin\
-    g`,M=PM(t,n,p,e.sealedSince);return M?{...c(M),why:E}:l(E)}if(s.isDurable&&!_r(o))return l("writing the promise to the volume");let f=[i,...Y(t)],m=e.election?.
+    E,r.nextNumber),l=E=>h({failover:{...e,attempt:void 0}},E),p=Qg(t.now-e.sealedSince,e.election!==void 0);if(r.add("election",{...h(void 0,`epoch ${a.epoch} has \
+    no master`,p),again:100}),a.epoch===0){let E=IM(t,e.sealedSince);return E?c(E):l("waiting for server 0 to start the new topology")}if(a.isWritable!==x(t))return c(
+    {reason:"phase-changed",afterMs:Nl});let u=d?.master===s.ordinal?i:L(t,d?.master);if(u?.isPreparing){let E=`server ${u.ordinal} has been elected, and is startin\
+    g`,M=kM(t,n,u,e.sealedSince);return M?{...c(M),why:E}:l(E)}if(s.isDurable&&!_r(o))return l("writing the promise to the volume");let f=[i,...Y(t)],m=e.election?.
     epoch===a.epoch&&!d?e.election:void 0,{suspects:y}=a,g={own:i,suspects:y,preferred:m?.preferred,prompt:m?.prompt,since:e.sealedSince},v=m!==void 0&&OM(t,i,m);if(m&&
-    a.coordinator===t.agentId&&v){let E=ka(t,{...g,promises:so(a,f)});if("choice"in E)return TM(t,e,m,E)}let A=ka(t,{...g,promises:Jg(t,n)});if("waitsFor"in A&&MM(o,
-    p)&&!kM(o))return l(A.waitsFor);let b=m!==void 0&&!v||Rn(t)&&!d&&!m;return c({reason:m?.reason??"election-stalled",suspects:y,isOwn:b,afterMs:b?0:Nl})}function OM(t,e,{
+    a.coordinator===t.agentId&&v){let E=Pa(t,{...g,promises:so(a,f)});if("choice"in E)return TM(t,e,m,E)}let A=Pa(t,{...g,promises:Jg(t,n)});if("waitsFor"in A&&MM(o,
+    u)&&!PM(o))return l(A.waitsFor);let b=m!==void 0&&!v||Rn(t)&&!d&&!m;return c({reason:m?.reason??"election-stalled",suspects:y,isOwn:b,afterMs:b?0:Nl})}function OM(t,e,{
     votedAt:n,isRaised:r}){let{plan:s,realNow:o}=t;return!(!s.isDurable&&o-(n??o)>=vM)&&(r||!eS(t,e))}function MM({ballot:t,choice:e},n){return!e||n!==void 0&&n.term.
-    epoch<t.epoch}function kM({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}function Jg(t,{member:e,own:n}){let r={...e.ballot,sizes:tS(
-    t,n)};return[n,...Y(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function PM(t,e,n,r){let{ballot:s,choice:o}=e.member;if(t.now-r<Kg||o?.isForced||
-    !s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=Jg(t,e),c=ka(t,{own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&
-    d.find(({ordinal:p})=>p===c.choice.master);if(!l||a.includes(l.ordinal)||!l.canServe||te(l))return;let{server:u}=n;return u==="loading"||u==="stopped"&&!te(n)&&
-    !n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:Yg[u]}:{reason:"winner-not-ready",suspects:a,afterMs:Yg.running}}function IM(t,e){let{plan:n,now:r}=t,
-    s=P(t).some(({server:o})=>o==="recovering")?Nl:0;return n.ordinal===0||Rn(t)?{reason:"first-start",isOwn:!0,afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?
+    epoch<t.epoch}function PM({ballot:t,peers:e}){return t.coordinator===""&&e.some(n=>n.ballot.epoch<t.epoch)}function Jg(t,{member:e,own:n}){let r={...e.ballot,sizes:tS(
+    t,n)};return[n,...Y(t)].flatMap(({position:s,...o})=>s?[{...o,position:s,ballot:r}]:[])}function kM(t,e,n,r){let{ballot:s,choice:o}=e.member;if(t.now-r<Kg||o?.isForced||
+    !s.isWritable||s.epoch===1)return;let a=[...new Set([...s.suspects??[],n.ordinal])],d=Jg(t,e),c=Pa(t,{own:e.own,promises:d,suspects:a,since:r}),l="choice"in c&&
+    d.find(({ordinal:u})=>u===c.choice.master);if(!l||a.includes(l.ordinal)||!l.canServe||te(l))return;let{server:p}=n;return p==="loading"||p==="stopped"&&!te(n)&&
+    !n.disk?.isFull?{reason:"election-stalled",suspects:a,afterMs:Yg[p]}:{reason:"winner-not-ready",suspects:a,afterMs:Yg.running}}function IM(t,e){let{plan:n,now:r}=t,
+    s=k(t).some(({server:o})=>o==="recovering")?Nl:0;return n.ordinal===0||Rn(t)?{reason:"first-start",isOwn:!0,afterMs:s}:n.whenEmpty==="start"&&r-e>=n.whenEmptyAfter?
     {reason:"first-start"}:void 0}function Qg(t,e=!1){return e||t>=bM?wM:{}}function TM(t,e,{epoch:n,suspects:r,openedAt:s},{choice:o,isCertain:i}){if(r?.includes(o.
     master)&&t.now-s<SM)return h({failover:e},`waiting for an alternative to server ${o.master}`);let a={to:C(t,o.master),epoch:n,loss:i?void 0:"writes-only-on-unav\
     ailable-servers"},d=[S("candidate-chosen",{...a,reason:o.isForced?"manual-promotion":"most-up-to-date"})];return{...h({failover:{...e,attempt:void 0},choice:o},
-    "a master is chosen"),log:d}}function Zg(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,u=e.attempt?.after===c&&e.attempt.reason===
-    a?e.attempt:{reason:a,after:c,since:i},p=(M,K)=>({...h({failover:{...e,attempt:u}},M,K),again:50}),f=LM(t,n,r,s,u.since);if(f)return u={...u,votes:void 0},p(f,Qg(
-    i-u.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&eS(t,r)?_M(t):void 0,g=Math.max(c+1,y??0);if(u.votes||(u={...u,isRaised:y!==void 0}),
-    x(t)&&c>=1&&u.votes?.outcome!=="won"){let M=CM(t,u,g,o);if(u=M.memory,u.votes?.outcome!=="won"||s.isHeld)return{...M,memory:{failover:{...e,attempt:u}}}}let v=u.
-    votes?.epoch??g;if(a==="sentinels-report-wrong-master")return NM(t,e,u,v);if(s.isHeld)return p("waiting for a replica to catch up");let A={epoch:v,coordinator:t.
-    agentId,isWritable:x(t),sizes:tS(t,r),suspects:s.suspects},b={epoch:v,reason:a,preferred:d,suspects:s.suspects,openedAt:i,oldMaster:n.record.term.master,since:u.
-    since,votedAt:u.votedAt,isRaised:u.isRaised},E=[S("election-started",{epoch:v,reason:a})];return{...h({failover:{...e,attempt:void 0,election:b},ballot:A},"a ba\
-    llot is open"),log:E}}function eS(t,e){let{plan:n}=t,r=[e,...P(t)].map(({term:i})=>i);if(r.length>=n.servers.length||e.ballot.epoch<1)return!1;let s=r.filter(({
+    "a master is chosen"),log:d}}function Zg(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,p=e.attempt?.after===c&&e.attempt.reason===
+    a?e.attempt:{reason:a,after:c,since:i},u=(M,K)=>({...h({failover:{...e,attempt:p}},M,K),again:50}),f=LM(t,n,r,s,p.since);if(f)return p={...p,votes:void 0},u(f,Qg(
+    i-p.since,s.isOwn));let y=!(e.sealedSince===void 0&&r.server!=="running")&&eS(t,r)?_M(t):void 0,g=Math.max(c+1,y??0);if(p.votes||(p={...p,isRaised:y!==void 0}),
+    x(t)&&c>=1&&p.votes?.outcome!=="won"){let M=CM(t,p,g,o);if(p=M.memory,p.votes?.outcome!=="won"||s.isHeld)return{...M,memory:{failover:{...e,attempt:p}}}}let v=p.
+    votes?.epoch??g;if(a==="sentinels-report-wrong-master")return NM(t,e,p,v);if(s.isHeld)return u("waiting for a replica to catch up");let A={epoch:v,coordinator:t.
+    agentId,isWritable:x(t),sizes:tS(t,r),suspects:s.suspects},b={epoch:v,reason:a,preferred:d,suspects:s.suspects,openedAt:i,oldMaster:n.record.term.master,since:p.
+    since,votedAt:p.votedAt,isRaised:p.isRaised},E=[S("election-started",{epoch:v,reason:a})];return{...h({failover:{...e,attempt:void 0,election:b},ballot:A},"a ba\
+    llot is open"),log:E}}function eS(t,e){let{plan:n}=t,r=[e,...k(t)].map(({term:i})=>i);if(r.length>=n.servers.length||e.ballot.epoch<1)return!1;let s=r.filter(({
     master:i})=>i!==void 0).length,o=n.hasSentinel||s<r.length;return Rn(t)||n.persistent&&o&&s>0&&s<_(n.servers.length)}function _M({realNow:t,wallClockOffset:e=0}){
     return Math.floor((t+e)/1e3)}function NM({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,since:e+Xg};return{...h({failover:{...n,attempt:i}},"cor\
     recting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[S("election-started",{epoch:o,reason:r})]}}function CM(t,e,n,r){let{now:s,
-    realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=_g(t,a,r),{epoch:l,outcome:u}=c.memory;if(u==="fa\
-    iled"){let m=s+Xg*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.why},again:50}}let p=u==="outvoted"?{epoch:l,since:s}:c.memory,f=c.
-    orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:p,votedAt:f},why:d??c.why,again:c.again??1}}function LM(t,{record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.
-    term,{reason:d,afterMs:c=0}=r,l=P(t).filter(({server:v})=>v!=="recovering");if(i-s<c+DM(n,l,r))return"an election is about to start";if(Rn(t))return;let u=[n,...l].
-    map(({ordinal:v})=>v),p=[...o.servers.keys()].filter(v=>!u.includes(v)),f=o.isDurable||!x(t)||d==="sentinels-report-wrong-master";if(f&&!Me(u,o.servers.length))
-    return`an election needs a majority of the agents. Waiting for ${de(p)}`;if(f)return;let m=n.ballot.coordinator===""&&a===o.ordinal;if(FM(t,m?e.term.epoch:n.ballot.
-    epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+o.failoverTimeout)return;let g=p.filter(v=>{
-    let A=t.servers.get(o.servers[v]);if(v===a||!A)return!1;if(Z(A,i))return!Me(u,o.servers.length);let b=T(A,s);return b?b.priority!==0:A.askedAt<s});return g.length>
+    realNow:o,plan:i}=t,{votes:a={epoch:n,since:s},problem:d}=e;if(s<a.since)return{...h(e,`${d}`),again:50};let c=_g(t,a,r),{epoch:l,outcome:p}=c.memory;if(p==="fa\
+    iled"){let m=s+Xg*(1+i.ordinal/2);return{...c,memory:{...e,votes:{epoch:l,since:m},problem:c.why},again:50}}let u=p==="outvoted"?{epoch:l,since:s}:c.memory,f=c.
+    orders.length>0?o:e.votedAt;return{...c,memory:{...e,votes:u,votedAt:f},why:d??c.why,again:c.again??1}}function LM(t,{record:e},n,r,s){let{plan:o,now:i}=t,{master:a}=e.
+    term,{reason:d,afterMs:c=0}=r,l=k(t).filter(({server:v})=>v!=="recovering");if(i-s<c+DM(n,l,r))return"an election is about to start";if(Rn(t))return;let p=[n,...l].
+    map(({ordinal:v})=>v),u=[...o.servers.keys()].filter(v=>!p.includes(v)),f=o.isDurable||!x(t)||d==="sentinels-report-wrong-master";if(f&&!Me(p,o.servers.length))
+    return`an election needs a majority of the agents. Waiting for ${de(u)}`;if(f)return;let m=n.ballot.coordinator===""&&a===o.ordinal;if(FM(t,m?e.term.epoch:n.ballot.
+    epoch,s))return"the Sentinels report a newer master";if(!(d==="server-exited"||d==="master-down")||i-s>=o.downAfter+o.failoverTimeout)return;let g=u.filter(v=>{
+    let A=t.servers.get(o.servers[v]);if(v===a||!A)return!1;if(Z(A,i))return!Me(p,o.servers.length);let b=T(A,s);return b?b.priority!==0:A.askedAt<s});return g.length>
     0?`leaving the failover to the Sentinels, because ${de(g)} has no agent`:void 0}function DM(t,e,{reason:n,isOwn:r}){if(te(t)&&n!=="switchover")return Gg*(e.length+
     t.ordinal);let s=n!=="master-down"&&n!=="no-progress",o=n==="election-stalled"||n==="winner-not-ready",i=({ordinal:a})=>a===t.term.master&&!o?s:a<t.ordinal;return r?
     0:Gg*e.filter(a=>i(a)&&!te(a)).length}function FM(t,e,n){let r=D(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s?!1:Z(s,t.now)?Ea(t,r.master,n):s.askedAt<
-    n||s.contact==="answered"&&s.info?.role==="master"}function tS(t,e){let n=[e,...P(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(
-    n.map(({size:o})=>o))].filter(o=>Me(r,o));return s.length>0?s:[e.size]}var jM=3e4,$M=5e3;function Cl(t,e){let{plan:n}=t;if(n.servers.length===1)return;let r=P(t).filter(te).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&
+    n||s.contact==="answered"&&s.info?.role==="master"}function tS(t,e){let n=[e,...k(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(
+    n.map(({size:o})=>o))].filter(o=>Me(r,o));return s.length>0?s:[e.size]}var jM=3e4,$M=5e3;function Cl(t,e){let{plan:n}=t;if(n.servers.length===1)return;let r=k(t).filter(te).map(({ordinal:i})=>i);if(!e.replicas.some(({ordinal:i,isAcknowledging:a})=>a&&
     !r.includes(i)))return{reason:"NoReplica",message:"No replica with a working disk is connected to the master."};if(!UM(t))return{reason:"TooFewSentinels",message:"\
     Too few Sentinels outside the master's pod reply."};let s=_(n.servers.length);return!n.isDurable||WM(t)>=s?void 0:{reason:"TooFewAgents",message:`An election ne\
     eds the agents of ${s} replicas with working disks, connected to each other on port ${io}.`}}function UM({plan:t,sentinels:e,now:n}){let r=t.sentinels.filter(o=>N(
-    e.get(o),n-ye)),s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=_(t.sentinels.length)}function WM(t){let e=P(t).filter(r=>r.server!==
+    e.get(o),n-ye)),s=r.filter(o=>!t.hasSentinel||o!==t.nearest);return r.length>=t.quorum&&s.length>=_(t.sentinels.length)}function WM(t){let e=k(t).filter(r=>r.server!==
     "recovering"&&!te(r)),n=({ordinal:r,peers:s})=>e.filter(o=>o.ordinal===r||(s?.includes(o.ordinal)??!0)).length;return Math.max(0,...e.map(n))}function nS(t,{replicas:e}){
     let n=e.filter(({ordinal:r,isAcknowledging:s})=>s&&!L(t,r));return n.length>0?de(n.map(({ordinal:r})=>r).sort()):void 0}function rS(t,e,n){let{now:r}=t,{checkedAt:s=-1/0,
-    since:o=r}=e;if(R(t)?.role!=="master")return BM;if(r-s<$M)return h(e,"checked recently");let i=Cl(t,n);if(!i){let u=e.isLogged?[S("failover-possible")]:[];return{
-    ...h({checkedAt:r},"a failover is possible"),log:u}}let{reason:a,message:d}=i,c=r-o>=jM,l=c&&!e.isLogged?[S("failover-impossible",{reason:a},d)]:[];return{...h(
-    {checkedAt:r,since:o,isLogged:c},d),log:l}}var BM=h({},"not master");var HM=2e3,VM={own:0,servers:0};function kn({observed:t,nextNumber:e},n){let r=e();return{...gt({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    since:o=r}=e;if(R(t)?.role!=="master")return BM;if(r-s<$M)return h(e,"checked recently");let i=Cl(t,n);if(!i){let p=e.isLogged?[S("failover-possible")]:[];return{
+    ...h({checkedAt:r},"a failover is possible"),log:p}}let{reason:a,message:d}=i,c=r-o>=jM,l=c&&!e.isLogged?[S("failover-impossible",{reason:a},d)]:[];return{...h(
+    {checkedAt:r,since:o,isLogged:c},d),log:l}}var BM=h({},"not master");var HM=2e3,VM={own:0,servers:0};function Pn({observed:t,nextNumber:e},n){let r=e();return{...gt({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
     r)]}}function rt({observed:t,receivedAt:e},n,r){return t.now-e<HM?gt({},r):W(n,r)}function gt(t,e){return{memory:t,orders:[],needs:VM,why:e,again:20}}function W({
     order:t},e){let n=[e?S("order-refused",{order:t},e):S("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
-    one",log:n}}var Ae={agents:2e3};function Pn({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function zt({plan:t},e){return e?.
+    one",log:n}}var Ae={agents:2e3};function kn({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function zt({plan:t},e){return e?.
     role==="replica"&&!t.servers.includes(e.master)}function Ts({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function Jt({phase:t}){
     return t==="promoting"||t==="active"}function Dl({plan:t,incarnation:e},n){let r=s=>{let{phase:o,promotedIn:i}=e.peers.get(s)?.record??{};return s===t.me||o==="\
     promoting"&&i===n};return t.servers.filter(r).length>t.servers.length/2}function Fl(t,e,{phase:n,load:r=e.load,promotedOffset:s,promotedIn:o,writer:i}){let a={...e,
-    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||Dl(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function Pa(t,e=Number.
+    load:r,promotedOffset:s,writer:i};return n!=="promoting"||t.plan.servers.length<=2||Dl(t,o)?{...a,phase:"active"}:{...a,phase:n,promotedIn:o}}function ka(t,e=Number.
     NEGATIVE_INFINITY){return Ts(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Jt(r.record)})}function sS(t){let{record:e,isSaving:n}=t.
     incarnation;return n?h(void 0,"writing the topology's phase to the volume",Ae):e?.phase==="receiving"?YM(t,e):qM(t)?V({phase:"active"},"volume-in-use"):e?GM(t,e):
     !t.plan.hasServer||t.server.state==="waiting"?V({phase:"new"},"empty-volume"):h(void 0,"inspecting the volume",Ae)}function jl({incarnation:t}){let e=[t.record,
     ...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Jt(n))}function qM({data:t,server:e,sentinelState:n}){return t.there||
-    e.state==="running"||n.configEpoch>0||n.hadData}function GM(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(u=>u.record),o=s.find(({phase:u})=>u===
-    "active");if(o)return V({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!jl(t))return h(void 0,"no data is expected",Ae);let i=Pa(t);if(i.length>0)
+    e.state==="running"||n.configEpoch>0||n.hadData}function GM(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(p=>p.record),o=s.find(({phase:p})=>p===
+    "active");if(o)return V({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!jl(t))return h(void 0,"no data is expected",Ae);let i=ka(t);if(i.length>0)
     return Ll(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.hasServer||n.ordinal!==0)return oS(
-    t,e)??Ll("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return V({phase:"new",id:s.find(({id:u})=>u!==void 0)?.id??
-    r.unusedId},"proposed");let a=Ts(n).filter(u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return Ll(`the agents at ${a.join(" ")} have not accepted the ID o\
-    f the new data set`);let d=s.map(({load:u})=>u),c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=ht(s);return V({phase:"receiving",id:e.id,load:c,hasReceived:!0,
+    t,e)??Ll("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return V({phase:"new",id:s.find(({id:p})=>p!==void 0)?.id??
+    r.unusedId},"proposed");let a=Ts(n).filter(p=>r.peers.get(p)?.record.id!==e.id);if(a.length>0)return Ll(`the agents at ${a.join(" ")} have not accepted the ID o\
+    f the new data set`);let d=s.map(({load:p})=>p),c=d.find(p=>p?.state==="complete")??d.find(p=>p!==void 0),l=ht(s);return V({phase:"receiving",id:e.id,load:c,hasReceived:!0,
     writer:l},"all-members-agree")}function YM(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(Jt),o=s.length===Ts(n).length&&n.servers.
-    some((d,c)=>iS(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return V(Fl(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[Pn(t)??-1]??"")?.record;return a?.phase===
+    some((d,c)=>iS(t,c)),i=s.find(({id:d})=>d===e.id||o);if(i)return V(Fl(t,e,i),"peer-is-active");let a=r.peers.get(n.servers[kn(t)??-1]??"")?.record;return a?.phase===
     "receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...V({...e,load:a.load},"copying the load record"),log:[]}:oS(t,e)??h(void 0,"receivi\
-    ng",Ae)}function oS(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||Pa(t).length>0||e.phase!=="new"&&n.phase!=="ne\
+    ng",Ae)}function oS(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.record;if(n?.id===void 0||n.id===e.id||ka(t).length>0||e.phase!=="new"&&n.phase!=="ne\
     w"&&!iS(t,0))return;let[r,s]=[n.load??e.load,ht([n,e])];return V({phase:"receiving",id:n.id,load:r,hasReceived:!0,writer:s},"joining-server-0")}function iS(t,e){
     let{lineage:n,master:r}=t.epochRecord?.term??{};return n===void 0||r===void 0?!0:Y(t).some(s=>s.ordinal===e&&s.term.master!==void 0)}function aS(t){let{incarnation:e}=t,
     n=Y(t).find(({isLeading:a})=>a),[r,s]=[e.record,n&&e.peers.get(n.address)?.record],o=h(void 0,"the volume keeps its record");if(!$l(t)||e.isSaving||!r?.id||!s?.
@@ -1418,404 +1418,404 @@ data:
     void 0}function Ll(t){return h(void 0,t,Ae)}function V(t,e){return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:Ae,why:e,log:[S("incarnation",{
     phase:t.phase,id:t.id,reason:e})]}}function dS(t,e){let{observed:n,record:r,receivedAt:s}=t,{plan:o,incarnation:i,epochRecord:a}=n;if(!i.mayRestore)return W(e,"This pod's topology has no 'backup'\
      setting.");if(q(r))return W(e);if(!a||r.phase!=="active"&&r.phase!=="receiving")return W(e,"The topology is starting, or is being promoted.");if(r.writer?.migration&&
-    r.writer.role!=="active")return W(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=P(n).filter(({server:m})=>m!=="recover\
+    r.writer.role!=="active")return W(e,`A cutover has moved the topology's writes to ${r.writer.migration.external}.`);let d=k(n).filter(({server:m})=>m!=="recover\
     ing");if(d.some(({isLeading:m})=>m))return W(e,"Another server is the master or the head.");if(!Me([o.ordinal,...d.map(({ordinal:m})=>m)],o.servers.length))return rt(
     t,e,"A restore needs a majority of the servers.");let c=T($(n),s);if(!c&&n.server.state==="running")return rt(t,e,"The server does not reply.");let l=c?.loading?
-    void 0:c?.keys,u=Ia(e.keys,l);if(u)return W(e,u);let p={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:p};return{
-    ...V(pS(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function cS(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
-     or expires",r?Ae:void 0);if(!e||n)return s;let i=Wl(t).filter(c=>q(c)&&c.id!==e.id).find(c=>KM(t,c)||fS(t,c));if(i)return V(pS(e,i),"restore-joined");let a=q(e)?
+    void 0:c?.keys,p=Ia(e.keys,l);if(p)return W(e,p);let u={id:e.id,epoch:a.term.epoch,keys:l,writer:r.writer},f={source:e.source,state:"loading",replaces:u};return{
+    ...V(uS(r,{id:i.unusedId,load:f}),"restore-started"),memory:{}}}function cS(t){let{record:e,isSaving:n,mayRestore:r}=t.incarnation,s=h(void 0,"no restore begins\
+     or expires",r?Ae:void 0);if(!e||n)return s;let i=Wl(t).filter(c=>q(c)&&c.id!==e.id).find(c=>KM(t,c)||fS(t,c));if(i)return V(uS(e,i),"restore-joined");let a=q(e)?
     e.load?.replaces:void 0,d=a&&XM(t,a);return!d||d.id===e.id||q(d)?s:V({...e,phase:d.phase,id:d.id,load:d.load},"restore-abandoned")}function lS(t){let{record:e,peers:n}=t.
     incarnation;if(!e?.load?.replaces||e.phase==="active")return t;let r=new Map([...n].filter(([,s])=>s.record.id===e.id));return{...t,incarnation:{...t.incarnation,
-    peers:r}}}function uS({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
+    peers:r}}}function pS({epochRecord:t},e,n){if(!e.replaces)return e;let r=n.length>0?{servers:n,epoch:t?.term.epoch??0}:void 0;return{...e,replaces:{...e.replaces,
     missed:r}}}function Ul({plan:t,incarnation:e,data:n},r){let{phase:s,load:o}=e?.record??{},i=s==="active"?o?.replaces?.missed:void 0;return!i||i.servers.includes(
-    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function pS(t,{id:e,load:n}){
+    t.ordinal)||r.epoch>i.epoch||r.epoch===0||!r.stream&&(n.outdated||r.repair==="shortened")?r:{...r,epoch:i.epoch+1,wasMaster:void 0}}function uS(t,{id:e,load:n}){
     return{...t,phase:"receiving",id:e,load:n,hasReceived:!0,promotedOffset:void 0}}function Wl({plan:t,incarnation:e}){return t.servers.flatMap(n=>e.peers.get(n)?.
-    record??[])}function KM(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[Pn(t)??-1]??"")?.record===
+    record??[])}function KM(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,{id:o,epoch:i=-1}=e.load?.replaces??{};return r.peers.get(n.servers[kn(t)??-1]??"")?.record===
     e||o===r.record?.id&&s!==void 0&&s.term.epoch<=i}function fS(t,{id:e,phase:n}){return Wl(t).filter(s=>s.id===e&&s.phase===n).length>t.plan.servers.length/2}function XM(t,e){
     let{plan:n,epochRecord:r,incarnation:s}=t;if(!n.hasServer)return Wl(t).filter(({phase:d})=>d==="active"||d==="receiving").find(d=>fS(t,d));let o=r?.term;if(o?.master===
     void 0||o.epoch<=e.epoch)return;if(o.master===n.ordinal)return o.isWritable?{phase:"active",id:e.id}:void 0;let i=s.peers.get(n.servers[o.master]??"")?.record;return i?.
     phase===(o.isWritable?"active":"receiving")?i:void 0}function mS(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t,{file:i}=e;if(r.phase!=="receiving"||!n.isHead)
     return W(e,"Only the head of a read-only topology accepts this order.");if(!s.command){let l=T($(n),o);if(!l||l.loading)return rt(t,e,"The head is not running, \
-    or is loading its data.");let u=Ia(e.keys,Bl(r)||l.keys);return u||i===void 0?W(e,u):kn(t,p=>({do:"keep-dump",file:i,number:p}))}let a=n.results.get(s.command.number);
+    or is loading its data.");let p=Ia(e.keys,Bl(r)||l.keys);return p||i===void 0?W(e,p):Pn(t,u=>({do:"keep-dump",file:i,number:u}))}let a=n.results.get(s.command.number);
     if(a===void 0)return gt(s,"keeping the dump");if(a!=="done")return W(e,"The dump could not be saved to disk. See the agent's log.");let{load:d}=r;if(!d?.replaces||
     d.replaces.dump||!q(r))return W(e);let c={...d.replaces,dump:{server:n.plan.ordinal,file:`${i}`}};return{...V({...r,load:{...d,replaces:c}},"dump-kept"),memory:s}}
     function Ia(t,e){return ti({kept:{name:"the new data set",keys:t},destroyed:{name:"this topology",keys:e}})}function Bl(t){return q(t)?t.load?.replaces?.keys:0}var zM=2e3;function Hl({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function yS(t,e){let{plan:n,now:r,server:s,data:o,promoteOrdered:i}=t,
     a=b=>({...h(void 0,b,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a("the server must restart\
     , because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let b=[{do:"set-fact",fact:"incomplete",holds:!0},{do:"read-posi\
-    tion",number:e()}];return{...a("the volume is from another topology"),orders:b}}let c=[...t.agents.values()].map(({report:b})=>b),l=lp(n.ordinal,n.servers.length,
-    c),u=d?0:Hl(t),p=n.isDurable;if(!p&&x(t)){let b=D(t,r-j);if(b.answered<_(n.sentinels.length))return a(Nn(t,b.answered));c.some(({isLeading:E})=>E)||(u=Math.max(
-    u,b.epoch))}let f=r-s.since<zM&&!c.some(({isLeading:b})=>b),y=u===0&&c.every(b=>b.server==="recovering"&&b.term.epoch===0)&&n.persistent&&n.whenEmpty!=="start";
-    if(l.length>0&&!i&&(p||f||y))return a(`this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for ${de(l)}\
-    . ${Ht}`);let g=up(c,u),v=[{do:"save-record",record:g}];i&&v.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to the volume"),
+    tion",number:e()}];return{...a("the volume is from another topology"),orders:b}}let c=[...t.agents.values()].map(({report:b})=>b),l=lu(n.ordinal,n.servers.length,
+    c),p=d?0:Hl(t),u=n.isDurable;if(!u&&x(t)){let b=D(t,r-j);if(b.answered<_(n.sentinels.length))return a(Nn(t,b.answered));c.some(({isLeading:E})=>E)||(p=Math.max(
+    p,b.epoch))}let f=r-s.since<zM&&!c.some(({isLeading:b})=>b),y=p===0&&c.every(b=>b.server==="recovering"&&b.term.epoch===0)&&n.persistent&&n.whenEmpty!=="start";
+    if(l.length>0&&!i&&(u||f||y))return a(`this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for ${de(l)}\
+    . ${Ht}`);let g=pu(c,p),v=[{do:"save-record",record:g}];i&&v.push({do:"forget-promote"});let A=d?"foreign-volume":"no-record";return{...a("writing to the volume"),
     orders:v,log:[S("record-created",{epoch:g.term.epoch,reason:A})]}}function gS(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-j,d=o.term.master===void 0&&
     i.epoch===o.term.epoch&&i.epoch>0,c=i.coordinator===""&&o.term.master===n.ordinal&&o.term.epoch<i.epoch,l=(Or=-1)=>Or>i.epoch||(d||c)&&Or===i.epoch;if(n.isDurable||
-    !x(t))return hS;if(s.state==="absent")return h(void 0,"the volume has not been read");let u=D(t,a),p=Wr(t,u.master);if(!l(u.epoch)||u.epoch>=va(t)||p===void 0)return N(
-    t.sentinels.get(n.nearest),a)?hS:ZM;let f={sentinels:100,servers:100,own:100},m=C(t,p),{epoch:y}=u,g=u.votes>=_(n.sentinels.length)&&T(t.servers.get(m),a)?.role===
-    "master",v=p!==n.ordinal&&e.peers.some(({term:Or})=>Or.epoch===y&&Or.master===p),A=u.votes>=_(n.sentinels.length)&&QM(t,m);if(!g&&(d||!v)&&!A)return h(void 0,`t\
+    !x(t))return hS;if(s.state==="absent")return h(void 0,"the volume has not been read");let p=D(t,a),u=Wr(t,p.master);if(!l(p.epoch)||p.epoch>=va(t)||u===void 0)return N(
+    t.sentinels.get(n.nearest),a)?hS:ZM;let f={sentinels:100,servers:100,own:100},m=C(t,u),{epoch:y}=p,g=p.votes>=_(n.sentinels.length)&&T(t.servers.get(m),a)?.role===
+    "master",v=u!==n.ordinal&&e.peers.some(({term:Or})=>Or.epoch===y&&Or.master===u),A=p.votes>=_(n.sentinels.length)&&QM(t,m);if(!g&&(d||!v)&&!A)return h(void 0,`t\
     he Sentinels report ${m} as master`,f);let[b,E]=[R(t),s.run];if(s.state==="running"&&!b)return h(void 0,"querying the local server",f);let M=b?.master===m&&b.linkUp,
-    K=b&&E!==void 0&&!M?{run:E,replicationId:ro(b),position:an(o,n.ordinal,{run:E,info:b})??Je(o,n.ordinal,Ze(t))}:void 0,I=p===n.ordinal&&K?JM(o,K.position,b):void 0,
-    {lineage:Oe,forcedIn:ie}=o.term,aR={epoch:y,master:p,isWritable:!0,startOffset:0,lineage:Oe,forcedIn:ie,ancestry:I};return h({...o,promised:{...Qe,epoch:y},term:aR,
+    K=b&&E!==void 0&&!M?{run:E,replicationId:ro(b),position:an(o,n.ordinal,{run:E,info:b})??Je(o,n.ordinal,Ze(t))}:void 0,I=u===n.ordinal&&K?JM(o,K.position,b):void 0,
+    {lineage:Oe,forcedIn:ie}=o.term,aR={epoch:y,master:u,isWritable:!0,startOffset:0,lineage:Oe,forcedIn:ie,ancestry:I};return h({...o,promised:{...Qe,epoch:y},term:aR,
     joinedWith:K},`adopting the master ${m}`)}function SS(t,e){let{term:n}=e,r=Ze(t)?.file?.epoch??0;return!t.plan.isDurable&&n.isWritable&&r>n.epoch&&r<va(t)?{...e,
     term:{epoch:r,isWritable:!0,startOffset:0}}:e}function JM({term:t},e,n){let r=e.stream&&{id:n?.previousId??e.stream.id,offset:n?.previousEnd??e.stream.offset};return eo(
     {term:t,position:{...e,stream:r}})}function QM(t,e){let{plan:n,now:r,servers:s}=t,o=R(t);return o?.role!=="master"||e===n.me||!Z(s.get(e),r)?!1:n.minReplicas>0&&
-    o.replicas.length===0}var hS=h(void 0,"the Sentinels report no newer master"),ZM=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var ek=100,tk=500,nk=1e3;function vS(t,e,n,r,s){let{now:o,plan:i}=t,a=sk(t,e),d=R(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
+    o.replicas.length===0}var hS=h(void 0,"the Sentinels report no newer master"),ZM=h(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var eP=100,tP=500,nP=1e3;function vS(t,e,n,r,s){let{now:o,plan:i}=t,a=sP(t,e),d=R(t);if(!d||d.loading)return h(a,"the server is not available",d&&{own:50});if(a.
     pending!==void 0)return h(a,"changing the server's role");let{since:c=o}=a;if(Ue(t)<c)return h(a,"querying the server's role",{own:o<c?50:0});let l=a.role!==void 0&&
-    Gl(t,d,a.role);if(l&&Vl(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&ok(t,d,n)){let m=a.changedAt??o;if(Vl(n,a.role)&&o-m<i.
-    failoverTimeout||!ik(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let u=rk(t,n,r);if(u)return h(a,u);
-    let p=n.kind==="follower"?C(t,n.master):void 0,f=s();return{...h({...a,role:n,pending:f,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,
-    master:p,wasMaster:d.role==="master",number:f}]}}function rk(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
-    return L(t,e.master)?.isPreparing?"waiting for the master's promotion":C(t,e.master)===void 0?"the master's address is unknown":void 0}function sk({now:t,realNow:e,
-    plan:n,server:r,results:s},o){let i=e-t,a=!n.isDurable&&i-(o.stalledMs??0)>tk;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
+    Gl(t,d,a.role);if(l&&Vl(n,a.role))return h(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!l&&oP(t,d,n)){let m=a.changedAt??o;if(Vl(n,a.role)&&o-m<i.
+    failoverTimeout||!iP(t,n.epoch,m))return h({...a,changedAt:m},"a Sentinel may have changed the server's role",{sentinels:100})}let p=rP(t,n,r);if(p)return h(a,p);
+    let u=n.kind==="follower"?C(t,n.master):void 0,f=s();return{...h({...a,role:n,pending:f,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,
+    master:u,wasMaster:d.role==="master",number:f}]}}function rP(t,e,n){if(e.kind==="sealed"&&e.staysMaster&&n===void 0)return"pausing writes";if(e.kind==="follower")
+    return L(t,e.master)?.isPreparing?"waiting for the master's promotion":C(t,e.master)===void 0?"the master's address is unknown":void 0}function sP({now:t,realNow:e,
+    plan:n,server:r,results:s},o){let i=e-t,a=!n.isDurable&&i-(o.stalledMs??0)>tP;if(o.since===void 0||o.run!==r.run)return{run:r.run,stalledMs:i,since:t};if(a&&o.pending===
     void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d==="done"?{...o,pending:void 0,since:t}:{...o,role:void 0,
-    pending:void 0,since:t+ek}}function ok(t,e,n){let{isDurable:r,me:s}=t.plan;return!r&&x(t)&&!rn(e,s)&&!Gl(t,e,n)}function ik(t,e,n){let r=Math.max(n,t.now-nk),s=D(
+    pending:void 0,since:t+eP}}function oP(t,e,n){let{isDurable:r,me:s}=t.plan;return!r&&x(t)&&!rn(e,s)&&!Gl(t,e,n)}function iP(t,e,n){let r=Math.max(n,t.now-nP),s=D(
     t,r);return s.answered>=_(t.plan.sentinels.length)&&s.epoch<=e&&!zs(t,r)}function ql(t,e){return t.pending===void 0&&Vl(e,t.role)}function wS(t,e,n){let r=R(t);
     if(!(!r||r.loading||!ql(e,n)))return Ue(t)>=(e.since??1/0)&&Gl(t,r,n)?r:void 0}function Gl(t,e,n){return n.kind==="follower"?e.master===C(t,n.master):n.kind==="\
     leader"?n.isWritable===(e.role==="master"):n.staysMaster?e.role==="master":rn(e,t.plan.me)}function Vl(t,e){return t.epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind===
     "sealed"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind!=="follower"?!1:t.master===e.master&&t.isHeld===
-    e.isHeld&&t.skipsRejected===e.skipsRejected}var ak=100;function bS(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Y(t);if(o.length<r.size&&dk(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
-    e.ballot:s.promised,a=n.isDurable?o:o.filter(({ballot:u})=>u.coordinator!==""),d=_d(i,a),c=u=>u.choice&&Tr(u.ballot,d),l=c(e)?e.choice:o.find(c)?.choice;return{
-    ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function dk(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);
+    e.isHeld&&t.skipsRejected===e.skipsRejected}var aP=100;function bS(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Y(t);if(o.length<r.size&&dP(t,s))return;let i=e.ballot.epoch>s.promised.epoch?
+    e.ballot:s.promised,a=n.isDurable?o:o.filter(({ballot:p})=>p.coordinator!==""),d=_d(i,a),c=p=>p.choice&&Tr(p.ballot,d),l=c(e)?e.choice:o.find(c)?.choice;return{
+    ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function dP(t,e){let{plan:n,agents:r,server:s}=t,o=[...r.values()].map(({report:a})=>a);
     if(e.term.master===n.ordinal&&e.joinedWith?.run===s.run)return Cd(e,o,"leading");let i=!Ze(t)&&(s.state==="waiting"||R(t)?.keys===0);return Cd(e,o,i?"empty":void 0)}
-    function RS(t,e,n,r,s){if(!n)return lk(t,e,s);let{ballot:o,choice:i,record:a}=n,d=uk(t,n,r),c=d.kind==="sealed"&&R(t)?.role==="master",l=c?s.add("demotion",pk(t,
-    n,e.replaced)):void 0,u=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,p=s.add("role",vS(t,e.role,u,r.pausedAt,s.nextNumber)),f=u.kind==="sealed"?mk(
-    t,n,p,u,r):void 0,m=f?.stream&&s.add("scan",hk(t,n,e.scan,p,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Je(a,-1,Ze(t)).file});let y=s.add("adoption",gS(t,n)),
-    g=t.isSavingRecord?void 0:y??yk(t,n,u,f);g&&s.add("record",gk(t,a,g));let v=wk(t),A=v!=="down"&&v!=="unresponsive",b=u.kind==="leader"&&v!=="down"&&ql(p,u),E=i!==
-    void 0&&dn(n)&&(!f||Qs(f,i.position)),M={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:v,canServe:bk(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.
-    override&&!0,ballot:o,position:_r(n)&&ck(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:ie})=>ie),replication:r.replication,
-    isLeading:b,isPreparing:E?A:u.kind==="leader"&&v!=="down"&&!b,...Sk(t,a,u.kind==="follower"&&!r.isExiting)},{replaced:K}=l??{};return{...y&&a.term.master===n.ordinal&&
-    y.term.master!==n.ordinal?{ballot:y.promised}:{ballot:o,choice:i},role:p,scan:m,replaced:K,isDeposed:c,report:ES(M,e.report)}}function ck(t,e){return!e.isWritable&&
-    t.incarnation?.isSaving?!1:e.isWritable===x(t)&&t.incarnation?.record?.phase!=="promoting"}function lk(t,e,n){if(t.server.state==="absent")return e;n.add("recov\
+    function RS(t,e,n,r,s){if(!n)return lP(t,e,s);let{ballot:o,choice:i,record:a}=n,d=pP(t,n,r),c=d.kind==="sealed"&&R(t)?.role==="master",l=c?s.add("demotion",uP(t,
+    n,e.replaced)):void 0,p=d.kind==="sealed"&&l?.staysMaster?{...d,staysMaster:!0}:d,u=s.add("role",vS(t,e.role,p,r.pausedAt,s.nextNumber)),f=p.kind==="sealed"?mP(
+    t,n,u,p,r):void 0,m=f?.stream&&s.add("scan",hP(t,n,e.scan,u,s));f&&m?.isDone&&(f={...f,hasReadFile:!0,file:Je(a,-1,Ze(t)).file});let y=s.add("adoption",gS(t,n)),
+    g=t.isSavingRecord?void 0:y??yP(t,n,p,f);g&&s.add("record",gP(t,a,g));let v=wP(t),A=v!=="down"&&v!=="unresponsive",b=p.kind==="leader"&&v!=="down"&&ql(u,p),E=i!==
+    void 0&&dn(n)&&(!f||Qs(f,i.position)),M={ordinal:n.ordinal,size:n.size,address:t.plan.me,server:v,canServe:bP(t,r),isStopping:r.isStopping,...r.health,hasOverride:t.
+    override&&!0,ballot:o,position:_r(n)&&cP(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,peers:n.peers.map(({ordinal:ie})=>ie),replication:r.replication,
+    isLeading:b,isPreparing:E?A:p.kind==="leader"&&v!=="down"&&!b,...SP(t,a,p.kind==="follower"&&!r.isExiting)},{replaced:K}=l??{};return{...y&&a.term.master===n.ordinal&&
+    y.term.master!==n.ordinal?{ballot:y.promised}:{ballot:o,choice:i},role:u,scan:m,replaced:K,isDeposed:c,report:ES(M,e.report)}}function cP(t,e){return!e.isWritable&&
+    t.incarnation?.isSaving?!1:e.isWritable===x(t)&&t.incarnation?.record?.phase!=="promoting"}function lP(t,e,n){if(t.server.state==="absent")return e;n.add("recov\
     ery",yS(t,n.nextNumber));let r=t.epochRecord?0:Hl(t),s=e.report?.ballot===Qe&&e.report.term.epoch===r,o={ordinal:t.plan.ordinal,size:t.plan.servers.length,address:t.
-    plan.me,server:"recovering",canServe:!1,ballot:Qe,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:Uu,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};
-    return{ballot:Qe,role:{},report:ES(o,e.report)}}function uk(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=op(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||
+    plan.me,server:"recovering",canServe:!1,ballot:Qe,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:Up,isLeading:!1,isPreparing:!1,hasCaughtUp:!1};
+    return{ballot:Qe,role:{},report:ES(o,e.report)}}function pP(t,e,{isSyncHeld:n,skipsRejectedIn:r}){let s=ou(e,t.server.run);if(s.kind==="follower")return{...s,isHeld:n||
     void 0,skipsRejected:_h(t,s,r)||void 0};if(s.kind!=="leader"||!s.isWritable)return s;if(!x(t))return{...s,isWritable:!1};let o=R(t);return o?.role!=="replica"||
-    rn(o,t.plan.me)&&o.replicationId===e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function pk(t,e,n){let{now:r,plan:s}=t;if(dn(
+    rn(o,t.plan.me)&&o.replicationId===e.record.joinedWith?.replicationId?s:{kind:"sealed",epoch:s.epoch,staysMaster:!1}}function uP(t,e,n){let{now:r,plan:s}=t;if(dn(
     e)||!x(t))return h({staysMaster:!1},"demoting the server");let o=cn(e),{term:i}=e.record,a=i.master===s.ordinal&&e.peers.some(m=>m.term.epoch>i.epoch);if(!o&&(a||
-    fk(t,e)))return h({staysMaster:!1},"demoting the replaced master");if(!o||o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let d=n??
-    {at:r},{epoch:c,votes:l}=D(t,d.at),u=c>=o.epoch&&l>=_(s.sentinels.length),p=r-d.at;if(!u&&p<ak&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h(
+    fP(t,e)))return h({staysMaster:!1},"demoting the replaced master");if(!o||o.master===s.ordinal)return h({staysMaster:!0},"waiting for the next master");let d=n??
+    {at:r},{epoch:c,votes:l}=D(t,d.at),p=c>=o.epoch&&l>=_(s.sentinels.length),u=r-d.at;if(!p&&u<aP&&!d.hasRedirected){let m={sentinels:c>=o.epoch?0:20};return{...h(
     {staysMaster:!0,replaced:d},"waiting for the announcement",m),again:20}}let f={staysMaster:!1,replaced:{...d,hasRedirected:!0}};return{...h(f,"redirecting the c\
-    lients"),again:10}}function fk(t,{ballot:e}){let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=D(t,n-j);return s>e.epoch&&o!==r.me&&i>=_(r.sentinels.length)}function mk(t,e,n,r,{
-    isUnloaded:s,hasLostFile:o}){let{record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Je(SS(t,i),a,Ze(t));if(d==="waiting")return Ul(t,l);let u=wS(t,n,r);if(!(!u||c===
-    void 0||o||et(t)&&!s))return Ul(t,an(i,a,{run:c,info:u})??l)}function hk(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.
+    lients"),again:10}}function fP(t,{ballot:e}){let{now:n,plan:r}=t,{epoch:s,master:o,votes:i}=D(t,n-j);return s>e.epoch&&o!==r.me&&i>=_(r.sentinels.length)}function mP(t,e,n,r,{
+    isUnloaded:s,hasLostFile:o}){let{record:i,ordinal:a}=e,{state:d,run:c}=t.server,l=Je(SS(t,i),a,Ze(t));if(d==="waiting")return Ul(t,l);let p=wS(t,n,r);if(!(!p||c===
+    void 0||o||et(t)&&!s))return Ul(t,an(i,a,{run:c,info:p})??l)}function hP(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return h({...n,isDone:n.isDone||t.results.
     get(n.number)==="done"},"reading the AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!R(t)?.isOnDisk)return h(void 0,"not\
-     needed");let i=s.nextNumber();return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function yk(t,e,n,r){if(n.kind!=="se\
-    aled")return cp(e);let{plan:s,server:o}=t,i=R(t),a=sp(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return et(t)?Nd(e,d):ap(e,d,s.
-    isDurable)??Nd(e,d)}function gk(t,e,n){let{plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(n.term!==e.term&&i!==r.ordinal){let c=e.term.master===
+     needed");let i=s.nextNumber();return{...h({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function yP(t,e,n,r){if(n.kind!=="se\
+    aled")return cu(e);let{plan:s,server:o}=t,i=R(t),a=su(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return et(t)?Nd(e,d):au(e,d,s.
+    isDurable)??Nd(e,d)}function gP(t,e,n){let{plan:r,incarnation:s}=t,{epoch:o,master:i}=n.term,a=[],d=[];if(n.term!==e.term&&i!==r.ordinal){let c=e.term.master===
     r.ordinal&&e.joinedWith?.run===t.server.run?"demote":"follow";d.push(S(c,{newMaster:C(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(S("elected",{epoch:o})),
     n.term.isWritable&&R(t)?.isOnDisk)for(let l of["incomplete","outdated"])a.push({do:"set-fact",fact:l,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.
-    coordinator!=="";if(s&&n.term.isWritable&&c){let{unusedId:l,record:u}=s;a.push({do:"save-incarnation",record:{phase:"active",id:l,writer:u?.writer}})}}return{...h(
-    void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function Sk(t,e,n){let r=n&&vk(t,e);return{hasCaughtUp:r,aofId:r?Wo(t):void 0}}
-    function vk(t,e){let[n,{run:r}]=[R(t),t.server];return!n?.linkUp||r===void 0?!1:an(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function wk(t){let{server:e,
-    now:n,data:r}=t;return e.state==="waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":Wu(t)?Ue(t)<e.since?"loading":"down":t.busySince!==
-    void 0?Cn(t)?"busy":"unresponsive":Z($(t),n)?"unresponsive":R(t)?.loading===!1?"running":"loading"}function bk(t,{isStopping:e,health:n}){let r=t.plan.isDurable&&
+    coordinator!=="";if(s&&n.term.isWritable&&c){let{unusedId:l,record:p}=s;a.push({do:"save-incarnation",record:{phase:"active",id:l,writer:p?.writer}})}}return{...h(
+    void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function SP(t,e,n){let r=n&&vP(t,e);return{hasCaughtUp:r,aofId:r?Wo(t):void 0}}
+    function vP(t,e){let[n,{run:r}]=[R(t),t.server];return!n?.linkUp||r===void 0?!1:an(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function wP(t){let{server:e,
+    now:n,data:r}=t;return e.state==="waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":Wp(t)?Ue(t)<e.since?"loading":"down":t.busySince!==
+    void 0?Cn(t)?"busy":"unresponsive":Z($(t),n)?"unresponsive":R(t)?.loading===!1?"running":"loading"}function bP(t,{isStopping:e,health:n}){let r=t.plan.isDurable&&
     R(t)?.isOnDisk===!1;return!e&&!r&&!n?.disk?.hasFailed&&!t.isGatewayDown}function ES(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==
-    JSON.stringify(e[r]))return t}return e}var Rk=900,Ek=3e3,_s=50,Ak=10,xk=200,AS={heartbeat:Co+_s};function xS(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
+    JSON.stringify(e[r]))return t}return e}var RP=900,EP=3e3,_s=50,AP=10,xP=200,AS={heartbeat:Co+_s};function xS(t,e,n){let{plan:r,now:s,masterHeartbeats:o}=t;if(!r.detectNodeLoss)return h(e,"node loss d\
     etection is off in this topology");let i=R(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s,c=o!==void 0&&s>=o.lastAt+AS.heartbeat;
     if(a===void 0||a!==e.master||!c)return h({master:a,since:d},"the master is reachable",AS);if(Ta(e))return h(e,"the master's node was reported as lost",OS);if(e.
-    probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<Ek?h(e,"the master's heartbeats have not been steady for long enough \
-    for node loss detection"):Ok(t,e,a,s-o.lastAt,n)}function Ok(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
+    probeResult)return h(e,e.probeResult);let l=Math.max(o.steadySince,d??s);return o.lastAt-l<EP?h(e,"the master's heartbeats have not been steady for long enough \
+    for node loss detection"):OP(t,e,a,s-o.lastAt,n)}function OP(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==
     void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return h({...e,probeResult:y},y)}let l=d.
-    filter(({at:y})=>i-y>=xk).length;if(r>=Rk&&l>=Ak)return{memory:{...e,declaredLostAt:i},orders:[],needs:OS,why:"the master's node is lost",log:[S("node-lost",{master:n,
-    silentMs:Math.round(r),attempts:d.length})],again:_s};let u="probing the master's node",p=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-p<_s)return{...h(e,u),again:_s-
-    (i-p)};let f=s(),m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:u,
-    again:_s}}var OS={sentinels:50,own:50};function Ta({declaredLostAt:t}){return t!==void 0}var MS=1e4,Mk=500;function kS(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(PS,"no server");let a=Yl(t,e),d=R(t),c=n!==void 0&&d?.role===
-    "master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,u=s-(a.orderedAt??-1/0)>=Mk||!c&&a.pausedAt!==void 0;
-    if(!d||a.pending||!u)return{...h(a,l),again:100};let p=r(),f={mayBePaused:!0,pending:{number:p,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"unpaus\
-    e",number:p}]};let m=Math.max(MS,o.grace-MS),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,g=[{do:"pause",ms:m,drains:y,number:p}];return a.mayBePaused&&
-    g.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:g,again:100}}var PS={mayBePaused:!1};function Yl({results:t,now:e},n){let{pending:r}=n,
-    s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:PS}var kk=5,Pk=2e4,Ik=6e5;function IS(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<Ik?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!xn(n))return h(
-    {askedAt:o},"nothing to move");let i=P(t);if(i.some(({hasLeftSlowDisk:u})=>u))return h({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
-    disk?.latencyMs??0)/kk,d=i.filter(u=>u.hasCaughtUp&&u.canServe&&u.disk&&u.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
-    disk");let{since:c=s}=e,l=d.filter(u=>!te(u)).map(({ordinal:u})=>u);return s-c<Pk||l.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:l.sort((u,p)=>u-
-    p),askedAt:s},"moving to a faster disk")}var TS="/switchover";var _S=3e3;function NS({plan:t}){let e=t.hasSentinel?3:2;return t.minReplicas>0&&t.servers.length>e}function CS(t,e){let{servers:n,minReplicas:r}=t.plan,s=P(t),
+    filter(({at:y})=>i-y>=xP).length;if(r>=RP&&l>=AP)return{memory:{...e,declaredLostAt:i},orders:[],needs:OS,why:"the master's node is lost",log:[S("node-lost",{master:n,
+    silentMs:Math.round(r),attempts:d.length})],again:_s};let p="probing the master's node",u=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-u<_s)return{...h(e,p),again:_s-
+    (i-u)};let f=s(),m=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:m,number:f}],needs:{},why:p,
+    again:_s}}var OS={sentinels:50,own:50};function Ta({declaredLostAt:t}){return t!==void 0}var MS=1e4,MP=500;function PS(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return h(kS,"no server");let a=Yl(t,e),d=R(t),c=n!==void 0&&d?.role===
+    "master";if(!c&&!a.mayBePaused)return h(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,p=s-(a.orderedAt??-1/0)>=MP||!c&&a.pausedAt!==void 0;
+    if(!d||a.pending||!p)return{...h(a,l),again:100};let u=r(),f={mayBePaused:!0,pending:{number:u,pauses:c},orderedAt:s};if(!c)return{...h(f,l),orders:[{do:"unpaus\
+    e",number:u}]};let m=Math.max(MS,o.grace-MS),y=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,g=[{do:"pause",ms:m,drains:y,number:u}];return a.mayBePaused&&
+    g.push({do:"free-sentinels"}),{...h({...f,pausedAt:a.pausedAt},l),orders:g,again:100}}var kS={mayBePaused:!1};function Yl({results:t,now:e},n){let{pending:r}=n,
+    s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:kS}var PP=5,kP=2e4,IP=6e5;function IS(t,e,n){let{plan:r,now:s}=t,o=s-(e.askedAt??-1/0)<IP?e.askedAt:void 0;if(!r.switchOverOnSlowDisk||!n?.isLeading||!xn(n))return h(
+    {askedAt:o},"nothing to move");let i=k(t);if(i.some(({hasLeftSlowDisk:p})=>p))return h({askedAt:o},"the master has recently moved because of a slow disk");let a=(n.
+    disk?.latencyMs??0)/PP,d=i.filter(p=>p.hasCaughtUp&&p.canServe&&p.disk&&p.disk.latencyMs<=a);if(d.length===0)return h({askedAt:o},"no replica has a much faster \
+    disk");let{since:c=s}=e,l=d.filter(p=>!te(p)).map(({ordinal:p})=>p);return s-c<kP||l.length===0?h({since:c,askedAt:o},"the disk is slow"):h({successors:l.sort((p,u)=>p-
+    u),askedAt:s},"moving to a faster disk")}var TS="/switchover";var _S=3e3;function NS({plan:t}){let e=t.hasSentinel?3:2;return t.minReplicas>0&&t.servers.length>e}function CS(t,e){let{servers:n,minReplicas:r}=t.plan,s=k(t),
     o=Math.min(n.length,s.find(({isLeading:c})=>c)?.size??0),i=Math.min(r,FS(o)),a=s.filter(c=>c.ordinal<o&&(c.isLeading||c.hasCaughtUp));return e.ordinal>=o||!x(t)||
-    !a.some(({canServe:c})=>c)?!1:a.filter(c=>c.canServe||c.isStopping&&c.ordinal>e.ordinal).length<=i||DS([e,...s],o,i).length>0}function LS(t,e){let n=DS([e,...P(
+    !a.some(({canServe:c})=>c)?!1:a.filter(c=>c.canServe||c.isStopping&&c.ordinal>e.ordinal).length<=i||DS([e,...s],o,i).length>0}function LS(t,e){let n=DS([e,...k(
     t)],e.size,t.plan.minReplicas).filter(r=>r.hasCaughtUp&&r.canServe&&!r.skipped&&!r.hasLeftSlowDisk&&!te(r));return n.length>0?n.map(({ordinal:r})=>r):void 0}function DS(t,e,n){
-    let r=t.filter(({isStopping:s})=>!s);return r.filter(({size:s})=>s<e&&n>FS(s)&&r.every(({ordinal:o})=>o<s))}function FS(t){return Math.max(0,t-2)}var Xl=3e3,US=100,Tk=1e3,_k=5e3,Nk=150,WS=15e3,Ck=3,Lk=5e3,Dk=4,Fk=["pod-stopping","master-unreachable","gateway-down"];function BS(t,e,n){let{switchover:r,stopRequestedAt:s,
-    server:o,now:i}=t,d=e.stopping&&o.state!=="absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:u}=n,p=u?.isLeading===!0&&u.term.
-    isWritable&&x(t),f=(A,b,E)=>{let M=u?.term.epoch??0;return jS(t,A==="scale-down"?{...d,scaledAt:i}:d,{cause:A,request:b,candidates:E,phase:"preflight",since:i,epoch:M,
-    elections:0},n)};if(r&&r.id!==c?.request?.id&&!l?.some(({id:A})=>A===r.id)){let A=Uk(t,d,r,p);return A===void 0?f("requested",r):zl(d,{id:r.id,outcome:"refused",
-    reason:A})}if(c)return jS(t,d,c,n);if(s!==void 0&&!d.stopping)return p?f("pod-stopping"):jk(t,d,n,i-s);if(!p||d.stopping)return h(d,"no switchover");if(n.fasterReplicas)
-    return f("slow-disk",void 0,n.fasterReplicas);let m=i-(d.scaledAt??-1/0)>=Lk&&LS(t,u);if(m)return f("scale-down",void 0,m);if(!t.plan.isDurable)return h(d,"no s\
-    witchover");let g=u.server==="running"&&Ra(t,u.term.epoch)?d.downSince??i:void 0,v=$k(t,u,g);return v?f(v):h(g===d.downSince?d:{...d,downSince:g},"no switchover")}
-    function jk(t,e,{own:n,cannotSync:r},s){let{now:o,plan:i}=t,{neededAt:a=-1/0}=e;if((!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="running")&&s<Xl)
-    return vt(e,"waiting for the election",{});if(n?.server==="running"&&!r&&s<i.grace-38e3){let c=(l,u=e)=>({...h(u,l),again:200});if(CS(t,n))return c("the master \
-    needs this replica to accept writes",{...e,neededAt:o});if(o-a<WS&&!P(t).some(({isLeading:l})=>l))return c("the next master may need this replica");if(NS(t)&&s<
-    _S)return c("other pods may be about to stop")}return YS(t,h(e,"not master"),n)}function $k(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;if(i&&P(
+    let r=t.filter(({isStopping:s})=>!s);return r.filter(({size:s})=>s<e&&n>FS(s)&&r.every(({ordinal:o})=>o<s))}function FS(t){return Math.max(0,t-2)}var Xl=3e3,US=100,TP=1e3,_P=5e3,NP=150,WS=15e3,CP=3,LP=5e3,DP=4,FP=["pod-stopping","master-unreachable","gateway-down"];function BS(t,e,n){let{switchover:r,stopRequestedAt:s,
+    server:o,now:i}=t,d=e.stopping&&o.state!=="absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:p}=n,u=p?.isLeading===!0&&p.term.
+    isWritable&&x(t),f=(A,b,E)=>{let M=p?.term.epoch??0;return jS(t,A==="scale-down"?{...d,scaledAt:i}:d,{cause:A,request:b,candidates:E,phase:"preflight",since:i,epoch:M,
+    elections:0},n)};if(r&&r.id!==c?.request?.id&&!l?.some(({id:A})=>A===r.id)){let A=UP(t,d,r,u);return A===void 0?f("requested",r):zl(d,{id:r.id,outcome:"refused",
+    reason:A})}if(c)return jS(t,d,c,n);if(s!==void 0&&!d.stopping)return u?f("pod-stopping"):jP(t,d,n,i-s);if(!u||d.stopping)return h(d,"no switchover");if(n.fasterReplicas)
+    return f("slow-disk",void 0,n.fasterReplicas);let m=i-(d.scaledAt??-1/0)>=LP&&LS(t,p);if(m)return f("scale-down",void 0,m);if(!t.plan.isDurable)return h(d,"no s\
+    witchover");let g=p.server==="running"&&Ra(t,p.term.epoch)?d.downSince??i:void 0,v=$P(t,p,g);return v?f(v):h(g===d.downSince?d:{...d,downSince:g},"no switchover")}
+    function jP(t,e,{own:n,cannotSync:r},s){let{now:o,plan:i}=t,{neededAt:a=-1/0}=e;if((!n||n.isPreparing||n.ballot.epoch>n.term.epoch&&n.server==="running")&&s<Xl)
+    return vt(e,"waiting for the election",{});if(n?.server==="running"&&!r&&s<i.grace-38e3){let c=(l,p=e)=>({...h(p,l),again:200});if(CS(t,n))return c("the master \
+    needs this replica to accept writes",{...e,neededAt:o});if(o-a<WS&&!k(t).some(({isLeading:l})=>l))return c("the next master may need this replica");if(NS(t)&&s<
+    _S)return c("other pods may be about to stop")}return YS(t,h(e,"not master"),n)}function $P(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;if(i&&k(
     t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=N(a,s-j);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&d.epoch>=
     e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function HS({current:t},e){if(!(!t||t.phase==="preflight"||e.ballot.epoch!==
     t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function VS({current:t,stopping:e}){return t?.pausedAt!==void 0||e!==
-    void 0}function Uk({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i){return n!==void 0?"the pod is stopping, which already triggers a switchover":r.current?
+    void 0}function UP({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i){return n!==void 0?"the pod is stopping, which already triggers a switchover":r.current?
     "another switchover is in progress":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`there is no server ${s}`:s===t.ordinal?`server ${s} can\
     not switch over to itself`:i?void 0:"this server is no longer the master"}function jS(t,e,n,{own:r,hasVotes:s,pausedAt:o,lag:i,awaitsRepair:a}){let{now:d,realNow:c}=t,
-    l={...e,current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return Hk(t,l,r);if(!r?.isLeading)return St(t,l,"the server has exited");let u=P(t);if(u.length>
-    0&&u.every(({isStopping:f})=>f))return St(t,l,"all replicas are stopping");let p=d-(t.stopRequestedAt??-1/0)<t.plan.grace-38e3;if(a&&p&&n.phase!=="election"){let f={
+    l={...e,current:n,downSince:void 0};if(r&&r.ballot.epoch>n.epoch)return HP(t,l,r);if(!r?.isLeading)return St(t,l,"the server has exited");let p=k(t);if(p.length>
+    0&&p.every(({isStopping:f})=>f))return St(t,l,"all replicas are stopping");let u=d-(t.stopRequestedAt??-1/0)<t.plan.grace-38e3;if(a&&u&&n.phase!=="election"){let f={
     ...l,current:{...n,phase:"preflight",since:d,pausedAt:void 0}};return{...h(f,"waiting for the repair of a replica",{own:200,servers:200}),again:200}}return n.phase===
-    "preflight"?Wk(t,l,i):n.phase==="catch-up"?Bk(t,l,o):n.phase==="votes"&&s?vt({...l,current:{...n,phase:"catch-up",since:d,pausedAt:c}},"pausing writes",{}):d-n.
-    since<Xl?vt(l,"starting the election",{}):St(t,l,"too few Sentinels or agents are reachable for an election")}function Wk(t,e,n){let{now:r,plan:s}=t,{current:o}=e,
-    {since:i,request:a,cause:d}=o,c=y=>r-i<Xl?vt(e,y,{own:20,servers:20,sentinels:20}):St(t,e,y),l=$(t),u=T(l,i);if(!l||!u)return c("the master does not reply");if(a&&
+    "preflight"?WP(t,l,i):n.phase==="catch-up"?BP(t,l,o):n.phase==="votes"&&s?vt({...l,current:{...n,phase:"catch-up",since:d,pausedAt:c}},"pausing writes",{}):d-n.
+    since<Xl?vt(l,"starting the election",{}):St(t,l,"too few Sentinels or agents are reachable for an election")}function WP(t,e,n){let{now:r,plan:s}=t,{current:o}=e,
+    {since:i,request:a,cause:d}=o,c=y=>r-i<Xl?vt(e,y,{own:20,servers:20,sentinels:20}):St(t,e,y),l=$(t),p=T(l,i);if(!l||!p)return c("the master does not reply");if(a&&
     o.elections===0){let y=D(t,i);if(y.answered<_(s.sentinels.length))return c("too few Sentinels reply to form a majority");if(y.master!==s.me||y.epoch!==a.epoch)return St(
-    t,e,"a failover or another switchover has started since the request was made")}let p=y=>d==="pod-stopping"||n.replicas.some(g=>g.ordinal===y&&l.infoAt-g.caughtUpAt<=
-    US),f=qS(t,o).map(y=>GS(t,d,y,u,i,()=>p(y)));return f.includes(void 0)?{...vt({...e,current:{...o,phase:"votes",since:r}},"starting the election",{}),log:[S("sw\
+    t,e,"a failover or another switchover has started since the request was made")}let u=y=>d==="pod-stopping"||n.replicas.some(g=>g.ordinal===y&&l.infoAt-g.caughtUpAt<=
+    US),f=qS(t,o).map(y=>GS(t,d,y,p,i,()=>u(y)));return f.includes(void 0)?{...vt({...e,current:{...o,phase:"votes",since:r}},"starting the election",{}),log:[S("sw\
     itchover-started",{from:s.me,reason:d})]}:c(f.join(", and ")||"there is no replica")}function qS(t,{request:e,candidates:n}){if(e?.to!==void 0)return[e.to];let{
     servers:r,ordinal:s}=t.plan,o=n??[...r.keys()].filter(a=>a!==s),i=a=>{let d=L(t,a);return d?.skipped?2:d&&(te(d)||xn(d)||d.disk?.isFull)?1:0};return o.toSorted(
     (a,d)=>i(a)-i(d))}function GS(t,e,n,r,s,o=i=>i.offset>=r.offset){let i=`server ${n}`,a=t.servers.get(t.plan.servers[n]),d=T(a,s);if(!d||ot(a))return`${i} does n\
     ot reply`;if(d.syncing||d.loading)return`${i} is loading data`;if(d.replicationId!==r.replicationId||!d.linkUp)return`${i} is not replicating from the master`;let c=L(
-    t,n);if(!c)return`the agent of ${i} does not reply`;if(Ai(t,c)&&(!Fk.includes(e)||nl(t)))return`${i} has skipped a replicated command, and may lack data until i\
-    t is repaired or its pod is deleted`;let l=P(t).some(u=>u.hasCaughtUp&&u.canServe&&!te(u));return c.disk?.hasFailed||te(c)&&l?`the disk of ${i} has failed or st\
+    t,n);if(!c)return`the agent of ${i} does not reply`;if(Ai(t,c)&&(!FP.includes(e)||nl(t)))return`${i} has skipped a replicated command, and may lack data until i\
+    t is repaired or its pod is deleted`;let l=k(t).some(p=>p.hasCaughtUp&&p.canServe&&!te(p));return c.disk?.hasFailed||te(c)&&l?`the disk of ${i} has failed or st\
     alls`:c.canServe?o(d)?void 0:`${i} is more than ${US} ms behind the master`:`${i} is stopping, has no working gateway, or is still writing a full sync to disk`}
-    function Bk(t,e,n){let{now:r}=t,{current:s}=e,o=n===void 0?void 0:T($(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=qS(t,s),c=d.find(p=>GS(t,s.cause,
-    p,o,n)===void 0),l=d.find(p=>L(t,p)?.canServe&&L(t,p)?.hasCaughtUp),u=d.find(p=>p===c||p===l);if(c!==void 0&&(c===u||i>=Nk))return vt({...e,current:{...s,phase:"\
-    election",since:r,chosen:c}},"starting the election",{})}let a=s.cause==="pod-stopping"||n===void 0?_k:Tk;return i<a?vt(e,"waiting for a replica to catch up",n===
-    void 0?{}:{own:0,servers:0}):St(t,e,`the replica did not catch up within ${a/1e3} s`)}function Hk(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.
-    term;if(n.isLeading){let v=i.elections+1;if(v>=Ck)return St(t,e,"this server was elected again");let{cause:A,request:b,candidates:E}=i;return vt({...e,current:{
-    cause:A,request:b,candidates:E,phase:"preflight",since:r,epoch:a,elections:v}},"trying again",{})}let c=C(t,d),l=D(t,i.since),u=l.epoch>i.epoch&&l.votes>=_(o.sentinels.
-    length),p=i.pausedMs??(u?Math.round(s-(i.pausedAt??s)):void 0);if(!u||d===void 0||d===o.ordinal||R(t)?.master!==c)return n.server==="down"||n.server==="stopped"?
-    St(t,e,"the server has exited"):r-i.since>=WS?St(t,e,"the election did not finish in time"):vt({...e,current:{...i,pausedMs:p}},"waiting for the new master",{sentinels:50});
-    let{request:f}=i;if(f&&(i.phase!=="election"||d!==(f.to??d)))return St(t,e,`a failover promoted server ${d} in the meantime`);let m=p??0,y={...e,current:void 0,
+    function BP(t,e,n){let{now:r}=t,{current:s}=e,o=n===void 0?void 0:T($(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=qS(t,s),c=d.find(u=>GS(t,s.cause,
+    u,o,n)===void 0),l=d.find(u=>L(t,u)?.canServe&&L(t,u)?.hasCaughtUp),p=d.find(u=>u===c||u===l);if(c!==void 0&&(c===p||i>=NP))return vt({...e,current:{...s,phase:"\
+    election",since:r,chosen:c}},"starting the election",{})}let a=s.cause==="pod-stopping"||n===void 0?_P:TP;return i<a?vt(e,"waiting for a replica to catch up",n===
+    void 0?{}:{own:0,servers:0}):St(t,e,`the replica did not catch up within ${a/1e3} s`)}function HP(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.
+    term;if(n.isLeading){let v=i.elections+1;if(v>=CP)return St(t,e,"this server was elected again");let{cause:A,request:b,candidates:E}=i;return vt({...e,current:{
+    cause:A,request:b,candidates:E,phase:"preflight",since:r,epoch:a,elections:v}},"trying again",{})}let c=C(t,d),l=D(t,i.since),p=l.epoch>i.epoch&&l.votes>=_(o.sentinels.
+    length),u=i.pausedMs??(p?Math.round(s-(i.pausedAt??s)):void 0);if(!p||d===void 0||d===o.ordinal||R(t)?.master!==c)return n.server==="down"||n.server==="stopped"?
+    St(t,e,"the server has exited"):r-i.since>=WS?St(t,e,"the election did not finish in time"):vt({...e,current:{...i,pausedMs:u}},"waiting for the new master",{sentinels:50});
+    let{request:f}=i;if(f&&(i.phase!=="election"||d!==(f.to??d)))return St(t,e,`a failover promoted server ${d} in the meantime`);let m=u??0,y={...e,current:void 0,
     lastMs:m};return{...f?zl(y,{id:f.id,outcome:"switched",master:d,writesPausedMs:m}):vt(y,"switched",{}),log:[S("switchover-completed",{to:c,epoch:a,writesPausedMs:m})]}}
     function St(t,{current:e,...n},r){let o=e.pausedAt!==void 0?"aborted":"refused";if(e.request)return zl(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod\
     -stopping")return{...h(n,r),log:[S(`switchover-${o}`,{},r)]};let i=[S("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return YS(t,{...h(n,r),
     log:i})}function YS(t,e,n){return{...e,memory:{...e.memory,stopping:{run:t.server.run}},orders:[{do:"release-hook",whyNoSnapshot:Ym(t,n)}]}}function zl(t,e){let n=[
-    e,...t.results??[]].slice(0,Dk),r=e.outcome==="switched"?[]:[S(`switchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function vt(t,e,n){
-    return{...h(t,e,n),again:20}}var Vk=700;function KS(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<hs)return qk(t,r===e.offset?e:{...e,offset:r});
+    e,...t.results??[]].slice(0,DP),r=e.outcome==="switched"?[]:[S(`switchover-${e.outcome}`,{},e.reason)];return{...h({...t,results:n},e.outcome),log:r,again:1}}function vt(t,e,n){
+    return{...h(t,e,n),again:20}}var VP=700;function KS(t,e){let{now:n,wallClockOffset:r=0,sentinel:s}=t,o=Math.round(r-(e.offset??r));if(Math.abs(o)<hs)return qP(t,r===e.offset?e:{...e,offset:r});
     let i=Math.max(e.behindUntil??n,n)-o,a=o<0?s.run:e.sentinelRun,d={...e,offset:r,step:{ms:o,at:n},behindUntil:i,sentinelRun:a};return{...h(d,"the clock has stepp\
-    ed"),log:[S("clock-stepped",{aheadMs:o})],again:1}}function qk({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return h(n,"the clock is steady");
-    let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=Vk?{...h({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:h(
-    n,o)}function XS({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var Jl=6e4,Gk=1e4,Yk=50;function QS(t,e,n,r={}){let{plan:s,now:o}=t,i=$(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the server is no\
-    t listening");let a=Kk(t,n,r);if(a!==void 0)return zS(t,e,{reason:a});if(o-(t.busySince??o)>=Gk&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,scriptKilledAt:o},
+    ed"),log:[S("clock-stepped",{aheadMs:o})],again:1}}function qP({now:t,plan:e},n){let{behindUntil:r=t,flushedAt:s=-1/0}=n;if(t>=r)return h(n,"the clock is steady");
+    let o="the clock is behind its earlier value";return e.hasServer&&e.persistent&&!e.syncsWrites&&t-s>=VP?{...h({...n,flushedAt:t},o),orders:[{do:"flush-aof"}]}:h(
+    n,o)}function XS({now:t,plan:e,sentinel:n},r){let{sentinelRun:s,behindUntil:o=t}=r;return n.run===s&&o-t>e.downAfter}var Jl=6e4,GP=1e4,YP=50;function QS(t,e,n,r={}){let{plan:s,now:o}=t,i=$(t);if(t.server.state!=="running"||!i||i.contact==="refused")return h(e,"the server is no\
+    t listening");let a=KP(t,n,r);if(a!==void 0)return zS(t,e,{reason:a});if(o-(t.busySince??o)>=GP&&o-(e.scriptKilledAt??-1/0)>=5e3)return{...h({...e,scriptKilledAt:o},
     "killing the script"),orders:[{do:"kill-script"}]};if(i.pendingSince===void 0)return h(e,"the server replies");let d=o-i.pendingSince,c=Math.max(Jl,r.isStopping?
-    s.grace:0);return d<c?{...h(e,"waiting for the server's reply"),again:Yk}:zS(t,e,{silentMs:Math.round(d),limitMs:c,reason:"unresponsive"})}function Kk(t,e,{own:n,
+    s.grace:0);return d<c?{...h(e,"waiting for the server's reply"),again:YP}:zS(t,e,{silentMs:Math.round(d),limitMs:c,reason:"unresponsive"})}function KP(t,e,{own:n,
     isUnloaded:r,hasLostFile:s,needsRepair:o}){let{plan:i,server:a,busySince:d,divergedRun:c}=t;return n?.server==="recovering"?"record-lost":xt(t)?.isStaged?"recov\
     ering-from-a-copy":s?"file-overwritten":r?n?.isPreparing?"elected-without-its-file":void 0:et(t)&&R(t)?.master===i.me?"full-sync-failed":c&&c===a.run&&R(t)?.linkUp?
     "replica-was-writable":o?"commands-skipped":i.isDurable&&e&&d!==void 0&&!Cn(t)?"script-timeout":void 0}function zS({now:t},e,n){return e.killedAt!==void 0&&t-e.
     killedAt<5e3?{...h(e,"the server was killed"),again:200}:{...h({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[S("server-killed",n)]}}var JS=8e3,
-    Xk=20;function ZS(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<
-    Xk?i.everyMs:JS};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentinel is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.
+    XP=20;function ZS(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,d={cpu:a<
+    XP?i.everyMs:JS};if(!r.hasSentinel||t.sentinel.state!=="running")return h(i,"no Sentinel is running");if(!n||n.at<=i.seenAt)return h(i,"no new CPU sample",d);if(n.
     percent<Js){let l={everyMs:Ql,seenAt:n.at,normalSamples:a+1};return h(l,"CPU usage is normal",d)}if(!i.isBusy){let l={everyMs:i.everyMs,isBusy:!0,seenAt:n.at};return h(
     l,"CPU usage is high; the Sentinel may be in a busy loop",d)}let c=Math.min(JS,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconne\
-    ct-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[S("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Ql=1e3;var zk=5e3,Jk=6e4;function ev(t,e){let{incarnation:n,now:r}=t,s=R(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(yr,"no active server");if(n.isSaving)return h(
+    ct-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a busy loop",log:[S("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var Ql=1e3;var zP=5e3,JP=6e4;function ev(t,e){let{incarnation:n,now:r}=t,s=R(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return h(yr,"no active server");if(n.isSaving)return h(
     e,"writing the ID of the data set to the volume");let i=c=>{let l=n.peers.get(c)?.record;return q(l)?void 0:l?.id};if(s.role==="master"){if(o.id!==void 0)return h(
-    yr,"the master has an ID for its data set");let c=e.askingSince??r,l=ze(t).map(i).find(Boolean),u=ze(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<zk?h({askingSince:c},
+    yr,"the master has an ID for its data set");let c=e.askingSince??r,l=ze(t).map(i).find(Boolean),p=ze(t).every(u=>n.peers.has(u));return!l&&!p&&r-c<zP?h({askingSince:c},
     "asking",Ae):{...V({...o,id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:yr}}if(!s.linkUp)return h(yr,"no link to a master");let{checked:a}=e;if(a?.master===
-    s.master&&r-a.at<Jk)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(yr,"querying the master",Ae);if(d!==o.id){let c=n.peers.
+    s.master&&r-a.at<JP)return h(e,"the ID of the data set is current");let d=i(s.master);if(d===void 0)return h(yr,"querying the master",Ae);if(d!==o.id){let c=n.peers.
     get(s.master)?.record,l=c?.phase==="active"?ht([o,c]):o.writer;return{...V({...o,id:d,load:c?.load,writer:l},"id-from-master"),memory:yr}}return h({checked:{master:s.
-    master,at:r}},"the ID of the data set is current")}var yr={};var Qk="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
-    er site is gone for good",Zk="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function tv(t){
+    master,at:r}},"the ID of the data set is current")}var yr={};var QP="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the oth\
+    er site is gone for good",ZP="all servers are down, and the bridge pod has not confirmed that this site is still the active one. See 'cdkrs status'";function tv(t){
     let{mayReceive:e,mayRestore:n,isSite:r,record:s}=t.incarnation??{};return e||n||r||s?.writer?.isPending||!x(t)?!0:Y(t).some(({ballot:o})=>!o.isWritable)}function nv(t){
-    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",Ae);if(!e||e.phase==="new"||n)return r;let s=eP(t,e),o=ht([e,...s]);if(!o||o===e.
+    let{record:e,isSaving:n}=t.incarnation,r=h(void 0,"no peer has a newer record",Ae);if(!e||e.phase==="new"||n)return r;let s=e0(t,e),o=ht([e,...s]);if(!o||o===e.
     writer)return r;let i=`role-${o.role}`,a=o.role==="active",d=s.find(c=>c.writer===o);return a===Jt(e)||a&&q(d)?{...V({...e,writer:o},i),log:[]}:a?V(Fl(t,e,d),i):
-    V(Zl(e,o),i)}function eP(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:u})=>u?.pair??u?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:u})=>u),
-    d=s?.term.master??-1,l=Y(t).some(u=>u.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(u=>u===l||u.id===e.id||i!==void 0&&o(u)===i)}function rv(t){
-    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!tP(t,a.record)),s=ht([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Jt(a)||s.role==="active"&&(a.writer?.
-    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function tP({plan:t,epochRecord:e,isSavingRecord:n},r){
+    V(Zl(e,o),i)}function e0(t,e){let{incarnation:n,plan:r,epochRecord:s}=t,o=({writer:p})=>p?.pair??p?.migration?.id,i=o(e),a=[...n.peers.values()].map(({record:p})=>p),
+    d=s?.term.master??-1,l=Y(t).some(p=>p.ordinal===d)?n.peers.get(r.servers[d]??"")?.record:void 0;return a.filter(p=>p===l||p.id===e.id||i!==void 0&&o(p)===i)}function rv(t){
+    let{record:e,peers:n}=t.incarnation,r=[...n].filter(([,a])=>!t0(t,a.record)),s=ht([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Jt(a)||s.role==="active"&&(a.writer?.
+    term??1)>=s.term,i=new Map(r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function t0({plan:t,epochRecord:e,isSavingRecord:n},r){
     return r.phase!=="promoting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function sv(t,e){let{incarnation:n,server:r,now:s}=t;if(!n||
-    !En(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,Qk),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
-    if(!(o>=r.since)&&!ze(t).some(i=>T(t.servers.get(i),s-j)))return{...h(e,Zk,{servers:200}),again:100}}function ov(t){return t.order==="writer"||t.order==="allow-\
+    !En(n.record?.writer)||n.isFormerSite||r.state!=="waiting"||!x(t))return;if(!n.isSite)return{...h(e,QP),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;
+    if(!(o>=r.since)&&!ze(t).some(i=>T(t.servers.get(i),s-j)))return{...h(e,ZP,{servers:200}),again:100}}function ov(t){return t.order==="writer"||t.order==="allow-\
     start"}function iv(t,e){return!(e.order==="writer"&&!En(e.writer))&&!t.observed.incarnation.isSite?W(e,"This pod's topology has no 'standbyOf'."):e.order==="wri\
-    ter"?nP(t,e):W(e)}function nP(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(rh(s,r.writer))return W(e);if(!sh(s,r.writer))return W(e,"The role of t\
+    ter"?n0(t,e):W(e)}function n0(t,e){let{observed:n,record:r}=t,{writer:s}=e,{role:o}=s;if(rh(s,r.writer))return W(e);if(!sh(s,r.writer))return W(e,"The role of t\
     he topology was changed by another request.");if(q(r)&&o!=="fenced")return W(e,mi);let i=d=>({...V(d,`role-${o}`),memory:{}});if(r.phase==="active")return o==="\
     standby"?W(e,"An active topology can only be demoted or fenced."):i(o==="active"?{...r,writer:s}:Zl(r,s));let a=En(s)?n.isHead:o!=="active";return r.phase!=="re\
-    ceiving"||!a?W(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?rP(t,e)??i({...Ns(n,r),writer:s}):r.load?.replaces?i(Zl(
-    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function rP(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=T($(n),r.command?.sentAt??
-    s);if(!(i?.master===o&&!i.loading))return r.command?gt(r,"detaching from the bridge"):!i||i.loading?rt(t,e,"The head is not running, or is loading its data."):kn(
+    ceiving"||!a?W(e,"Only the agent of the head can change the role of a read-only topology."):o==="active"?r0(t,e)??i({...Ns(n,r),writer:s}):r.load?.replaces?i(Zl(
+    r,s)):{...i({...r,writer:s}),...o===r.writer?.role&&{log:[]}}}function r0(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.plan,i=T($(n),r.command?.sentAt??
+    s);if(!(i?.master===o&&!i.loading))return r.command?gt(r,"detaching from the bridge"):!i||i.loading?rt(t,e,"The head is not running, or is loading its data."):Pn(
     t,a=>({do:"set-feeder",number:a}))}function Zl({id:t},e){let n=e.migration&&e.follows,r=n===void 0?void 0:{source:n,state:"complete",verifiedIn:e.verifiedIn};return{
     phase:"receiving",id:t,hasReceived:!0,load:r,writer:e}}function Ns({epochRecord:t},e){let n=e.writer&&oh(e.writer);return{...e,phase:"promoting",promotedIn:t?.term.
-    epoch,writer:n}}var sP=4e3,cv="The head has no link to the feeder (the process that imports data).";function lv(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
-    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=sP;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
-    i.offset){let{epochRecord:u,sentinels:p}=t;return u?.term.isWritable&&p.get(t.plan.nearest)?.view?.epoch===u.term.epoch||d?W(i):{...h({},"promoting",{nearest:10}),
-    again:100}}if(i.order==="restore"&&q(s)&&i.id===s.load?.replaces?.id)return W(i);if(!t.isHead&&Pn(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
-    riter"&&i.writer.migration))return gt({},"becoming the head");let c=oP(t,s,r);if(c)return W(i,c);let l=aP({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
-    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?W(i,"The order timed out."):l}function oP(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
-    "record"||r.order==="promote"?iP(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:ih)}function iP(t,e,n){if(e.
+    epoch,writer:n}}var s0=4e3,cv="The head has no link to the feeder (the process that imports data).";function lv(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    return h({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=s0;if(o)return h(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
+    i.offset){let{epochRecord:p,sentinels:u}=t;return p?.term.isWritable&&u.get(t.plan.nearest)?.view?.epoch===p.term.epoch||d?W(i):{...h({},"promoting",{nearest:10}),
+    again:100}}if(i.order==="restore"&&q(s)&&i.id===s.load?.replaces?.id)return W(i);if(!t.isHead&&kn(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&!(i.order==="w\
+    riter"&&i.writer.migration))return gt({},"becoming the head");let c=o0(t,s,r);if(c)return W(i,c);let l=a0({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},
+    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?W(i,"The order timed out."):l}function o0(t,e,n){let{order:r,hasCurrentNonce:s}=n,i=r.order==="attach"||r.order===
+    "record"||r.order==="promote"?i0(t,e,r):void 0;return i||(r.id!==e.id?"The order is for another data set of the topology.":s?void 0:ih)}function i0(t,e,n){if(e.
     phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head\
      accepts this order.";let[r]=[...t.incarnation.peers].find(([,c])=>Jt(c.record))??[];if(r)return`The member at ${r} is active, so it may hold live data that an \
-    import would replace.`;let{writer:s}=e,o=En(s)?s:void 0,{servers:i}=t.plan,a=Pa(t).filter(c=>i.includes(c));if(!(q(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
+    import would replace.`;let{writer:s}=e,o=En(s)?s:void 0,{servers:i}=t.plan,a=ka(t).filter(c=>i.includes(c));if(!(q(e)?n.order!=="attach":o!==void 0)&&e.load?.state===
     "complete"&&a.length>i.length/2)return"Most servers do not reply, so the topology may already have been promoted.";if(q(e))return n.order==="attach"&&!n.discard?
     mi:void 0;if(o&&!(n.order==="attach"&&o.role==="standby"&&n.source===o.follows))return"The topology has 'standbyOf', so it only accepts data while it is the sta\
-    ndby, and only the other site's data set.";if(n.order==="promote"&&qc(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${qc(s)}.`}function aP(t,e){
-    if(ov(e))return iv(t,e);switch(e.order){case"attach":return dP(t,e);case"record":return cP(t,e);case"promote":return lP(t,e);case"restore":return dS(t,e);case"r\
-    eplace":return mS(t,e)}}function dP(t,e){let{record:n}=t;if(En(n.writer)&&!q(n))return av(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
+    ndby, and only the other site's data set.";if(n.order==="promote"&&qc(s)&&!s?.isPending)return`A cutover has moved the topology's writes to ${qc(s)}.`}function a0(t,e){
+    if(ov(e))return iv(t,e);switch(e.order){case"attach":return d0(t,e);case"record":return c0(t,e);case"promote":return l0(t,e);case"restore":return dS(t,e);case"r\
+    eplace":return mS(t,e)}}function d0(t,e){let{record:n}=t;if(En(n.writer)&&!q(n))return av(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){
     if(o.source!==r)return W(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard that copy.`)}else if(o?.
-    state!=="loading"||o.source!==r)return mv(n,{source:r,state:"loading"});return uv(t,e)??av(t,e)}function uv(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
-    state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=ze(n).filter(u=>!o.has(u)),a=T($(n),t.receivedAt),d=u=>!a||i.length>=n.plan.servers.length/2||
-    a.replicas.some(p=>p.address===u),c=ze(n).find(u=>{let p=o.get(u);return p?p.record.load?.state==="complete":!q(r)&&d(u)});if(c===void 0)return;let l=n.plan.servers.
+    state!=="loading"||o.source!==r)return mv(n,{source:r,state:"loading"});return pv(t,e)??av(t,e)}function pv(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.
+    state==="complete"||s.command)return;let{peers:o}=n.incarnation,i=ze(n).filter(p=>!o.has(p)),a=T($(n),t.receivedAt),d=p=>!a||i.length>=n.plan.servers.length/2||
+    a.replicas.some(u=>u.address===p),c=ze(n).find(p=>{let u=o.get(p);return u?u.record.load?.state==="complete":!q(r)&&d(p)});if(c===void 0)return;let l=n.plan.servers.
     indexOf(c);return rt(t,e,`The agent of server ${l} has not recorded the state of the import.`)}function av(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.
-    command){let d=T($(n),t.receivedAt);return!d||d.loading?rt(t,e,"The head is not running, or is loading its files."):kn(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
+    command){let d=T($(n),t.receivedAt);return!d||d.loading?rt(t,e,"The head is not running, or is loading its files."):Pn(t,c=>({do:"set-feeder",feeder:{host:s,port:o},
     number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?W(e,"The head did not accept REPLICAOF."):i==="done"&&zt(n,T($(n),r.command.sentAt))?
-    W(e):gt(r,"attaching")}function cP(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(fv(r,e.load))===JSON.stringify(r))return uv(t,e)??W(e);if(e.load.
-    state==="complete"&&r.load?.state!=="complete"){let o=T($(n),s);if(!o||!eu(o))return rt(t,e,cv)}return mv(r,e.load)}function lP(t,e){let{observed:n,record:r,memory:s,
-    receivedAt:o}=t;if(r.load?.state!=="complete")return W(e,"The load is not complete.");if(!s.command){let l=T($(n),o),u=l&&eu(l)?dv(n,l,e.offset,o):cv;if(u)return rt(
-    t,e,u);let p=Ia(l?.keys??0,Bl(r));return p?W(e,p):kn(t,f=>({do:"set-feeder",number:f}))}let i=T($(n),s.command.sentAt);if(!i||zt(n,i))return gt(s,"detaching fro\
-    m the feeder");let a=dv(n,i,e.offset,o);if(a)return W(e,a);let d=uS(n,r.load,pv(n,i,e.offset,o)),c=Ns(n,{...r,load:d,promotedOffset:e.offset});return{...V(c,"fe\
-    eder-request"),memory:s}}function dv(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=pv(t,e,n,
-    r),[a]=i;if(!(a===void 0||q(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function pv(t,e,n,r){return ze(t).filter(
-    o=>{let i=T(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!eu(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function eu({
+    W(e):gt(r,"attaching")}function c0(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(fv(r,e.load))===JSON.stringify(r))return pv(t,e)??W(e);if(e.load.
+    state==="complete"&&r.load?.state!=="complete"){let o=T($(n),s);if(!o||!ep(o))return rt(t,e,cv)}return mv(r,e.load)}function l0(t,e){let{observed:n,record:r,memory:s,
+    receivedAt:o}=t;if(r.load?.state!=="complete")return W(e,"The load is not complete.");if(!s.command){let l=T($(n),o),p=l&&ep(l)?dv(n,l,e.offset,o):cv;if(p)return rt(
+    t,e,p);let u=Ia(l?.keys??0,Bl(r));return u?W(e,u):Pn(t,f=>({do:"set-feeder",number:f}))}let i=T($(n),s.command.sentAt);if(!i||zt(n,i))return gt(s,"detaching fro\
+    m the feeder");let a=dv(n,i,e.offset,o);if(a)return W(e,a);let d=pS(n,r.load,uv(n,i,e.offset,o)),c=Ns(n,{...r,load:d,promotedOffset:e.offset});return{...V(c,"fe\
+    eder-request"),memory:s}}function dv(t,e,n,r){let{plan:s,incarnation:o}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;let i=uv(t,e,n,
+    r),[a]=i;if(!(a===void 0||q(o.record)&&i.length<s.servers.length/2))return`Server ${a} is not in sync at offset ${n}.`}function uv(t,e,n,r){return ze(t).filter(
+    o=>{let i=T(t.servers.get(o),r);return!e.replicas.some(d=>d.address===o&&d.online)||!i||!ep(i)||i.offset<n||i.priority<=0}).map(o=>t.plan.servers.indexOf(o))}function ep({
     linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function fv(t,e){return{...t,load:{...e,replaces:t.load?.replaces}}}function mv(t,e){let n=[S("load",{state:e.state,
-    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:fv(t,e)}],needs:{},why:"saving",log:n}}var uP=3e4;function hv(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=tv(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",cS(c));let l=rv(lS(c)),u=()=>r.hasOrdered("save-incarnation")?pP(l):l;r.hasOrdered("save-\
-    incarnation")||r.add("leader-record",aS(c)),a&&r.add("writer",nv(u())),o?.phase==="promoting"?r.add("promotion",hP(u(),o)):o?.phase!=="active"&&r.add("phase",sS(
-    u()));let p=r.add("feeder-order",lv(u(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:p}:(r.add("manual-promotion",yP(u(),o)),{feederOrder:p,
-    feederLostAt:r.add("feeder",fP(l,e.feederLostAt))})}function yv(t){let{incarnation:e}=t;return!e||!jl({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
-    $l(t)}function pP(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function fP(t,e=t.now){let n=R(t);if(!t.isHead||!zt(t,n)||n?.linkUp||n?.syncing||t.
-    incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<uP)return h(e,"waiting for the feeder");let r=[S("follow",{master:t.plan.me,reason:"feeder-l\
-    ost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var mP=500;function hP(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"wa\
+    source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:fv(t,e)}],needs:{},why:"saving",log:n}}var p0=3e4;function hv(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i}=s,a=tv(t);if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c={...t,incarnation:s,isHead:d};r.add("restore",cS(c));let l=rv(lS(c)),p=()=>r.hasOrdered("save-incarnation")?u0(l):l;r.hasOrdered("save-\
+    incarnation")||r.add("leader-record",aS(c)),a&&r.add("writer",nv(p())),o?.phase==="promoting"?r.add("promotion",h0(p(),o)):o?.phase!=="active"&&r.add("phase",sS(
+    p()));let u=r.add("feeder-order",lv(p(),e.feederOrder,r.nextNumber));return o?.phase!=="receiving"?{feederOrder:u}:(r.add("manual-promotion",y0(p(),o)),{feederOrder:u,
+    feederLostAt:r.add("feeder",f0(l,e.feederLostAt))})}function yv(t){let{incarnation:e}=t;return!e||!jl({incarnation:e})?!1:(e.record?.phase??"new")==="new"||e.isSaving&&
+    $l(t)}function u0(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function f0(t,e=t.now){let n=R(t);if(!t.isHead||!zt(t,n)||n?.linkUp||n?.syncing||t.
+    incarnation.pending)return h(void 0,"no feeder is lost");if(t.now-e<p0)return h(e,"waiting for the feeder");let r=[S("follow",{master:t.plan.me,reason:"feeder-l\
+    ost"})];return{...h(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var m0=500;function h0(t,e){let{incarnation:n,epochRecord:r}=t,s=h(void 0,"wa\
     iting for a majority of the servers to record the promotion",Ae);if(t.promoteOrdered)return{...s,orders:[{do:"forget-promote"}],again:20};if(n.isSaving)return s;
-    if([...n.peers.values()].some(u=>u.record.phase==="active")||Dl(t,e.promotedIn))return V({...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,
-    c=r?.term.isWritable===!1&&r.term.epoch>i,l=ht([...n.peers.values()].map(u=>u.record));return!c||n.peers.size===0?s:V({...d,phase:"receiving",writer:l},"promoti\
-    on-superseded")}function yP(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return h(void 0,"not ordered");let s=T($(t),r-mP),o={...h(
-    void 0,"promoting",{own:20}),again:20};if(P(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)return{...o,orders:[{do:"forget-promote"}],log:[S("order-refused",
+    if([...n.peers.values()].some(p=>p.record.phase==="active")||Dl(t,e.promotedIn))return V({...e,phase:"active"},"promoted");let{promotedIn:i=0,promotedOffset:a,...d}=e,
+    c=r?.term.isWritable===!1&&r.term.epoch>i,l=ht([...n.peers.values()].map(p=>p.record));return!c||n.peers.size===0?s:V({...d,phase:"receiving",writer:l},"promoti\
+    on-superseded")}function y0(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)return h(void 0,"not ordered");let s=T($(t),r-m0),o={...h(
+    void 0,"promoting",{own:20}),again:20};if(k(t).some(({isLeading:a})=>a)||s?.linkUp||s?.syncing)return{...o,orders:[{do:"forget-promote"}],log:[S("order-refused",
     {order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (the process that imports data).")]};if(!t.isHead||!s||s.loading)return o;
     if(zt(t,s))return{...o,orders:[{do:"set-feeder"}]};let i=e.writer&&{...e.writer,migration:void 0,isPending:void 0};return V(Ns(t,{...e,writer:i}),"manual-promot\
-    ion")}function tu(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;let s=r?.term??Y(t).find(({isLeading:i})=>i)?.term,o=C(t,s?.
-    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var gP=100,vv=200,gv=50,SP=1e4,vP=2,wP=.7,Sv=2500;function wv(t,e,n,r=!1){let s=R(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
-    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:vv})}return s.role==="master"?bP(t,e,s,n):AP(t,e,s,r&&!t.plan.isDurable)}function bP(t,{
+    ion")}function tp(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.state!=="waiting")return t;let s=r?.term??Y(t).find(({isLeading:i})=>i)?.term,o=C(t,s?.
+    master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,sentinelState:{...e,master:o,configEpoch:s.epoch}}}var g0=100,vv=200,gv=50,S0=1e4,v0=2,w0=.7,Sv=2500;function wv(t,e,n,r=!1){let s=R(t);if(!s){let o=e.maintenance.role===void 0?e.maintenance:{...e.maintenance,role:void 0,
+    file:void 0};return h({maintenance:o,saved:e.saved},"no server is running",{own:vv})}return s.role==="master"?b0(t,e,s,n):A0(t,e,s,r&&!t.plan.isDurable)}function b0(t,{
     maintenance:e,saved:n},r,s){let o=[],{orders:i,holds:a}=bv(t.plan,e,r,!0);e.role!=="master"&&r.priority!==0&&(i.push({do:"set-priority",value:0}),o.push(S("prio\
-    rity",{value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.mark,c="master",l=!1;if(t.plan.persistent&&s!==void 0){let m=s,
-    y=d&&Ue(t)-d.at>=1e3*wP,g=r.replicas.filter(({online:I})=>I).map(({address:I})=>I),v=P(t).flatMap(({aofId:I})=>I??[]),A=[Wo(t),...v,...g],b=d?.files.length!==A.
-    length||A.some(I=>!d?.files.includes(I)),E=d&&t.now-d.at>=SP,M=!d||d.epoch!==m||b||y&&r.changes!==d.changes||E,K=d?.epoch!==m||r.offset>d.offset;M&&K&&g.length>=
-    t.plan.minReplicas?(i.push({do:"mark",epoch:m,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:m,offset:r.offset,changes:r.changes+vP,files:A,at:t.now},c=
-    "master, position mark written"):l=v.some(I=>!d?.files.includes(I))}let u={maintenance:{role:"master",file:a,mark:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
-    p=EP(t)?gv:1e3,f=l||d?.epoch!==s&&RP(t,s)?gv:1e3;return{memory:u,orders:i,needs:{own:f,sentinels:p},why:c,log:o}}function RP(t,e){let{persistent:n,minReplicas:r}=t.
-    plan;return!n||e===void 0?!1:P(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function EP({now:t,plan:e,sentinels:n}){let r=N(n.get(e.nearest),
-    t-Sv);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=N(s,t-Sv);return o!==void 0&&o.epoch<r.epoch})}function AP(t,{maintenance:e,saved:n},r,s){let o=[],
-    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:vv,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!rn(r,t.plan.me),p=is(t,n.restart)&&!l?
-    {...r,isOnDisk:!0}:r,{orders:f,holds:m}=bv(t.plan,e,p,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&Ue(t)-(c??-1/0)>=
-    1e3/2){let[v,A]=s?[0,"lagging"]:[gP,"in-sync"];f.push({do:"set-priority",value:v}),o.push(S("priority",{value:v,reason:A})),c=t.now}return{memory:{maintenance:{
+    rity",{value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&i.push({do:"forget-promote"});let d=e.stamp,c="master",l=!1;if(t.plan.persistent&&s!==void 0){let m=s,
+    y=d&&Ue(t)-d.at>=1e3*w0,g=r.replicas.filter(({online:I})=>I).map(({address:I})=>I),v=k(t).flatMap(({aofId:I})=>I??[]),A=[Wo(t),...v,...g],b=d?.files.length!==A.
+    length||A.some(I=>!d?.files.includes(I)),E=d&&t.now-d.at>=S0,M=!d||d.epoch!==m||b||y&&r.changes!==d.changes||E,K=d?.epoch!==m||r.offset>d.offset;M&&K&&g.length>=
+    t.plan.minReplicas?(i.push({do:"stamp",epoch:m,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:m,offset:r.offset,changes:r.changes+v0,files:A,at:t.now},
+    c="master, position stamp written"):l=v.some(I=>!d?.files.includes(I))}let p={maintenance:{role:"master",file:a,stamp:d},saved:n.seenAsMaster?n:{...n,seenAsMaster:!0}},
+    u=E0(t)?gv:1e3,f=l||d?.epoch!==s&&R0(t,s)?gv:1e3;return{memory:p,orders:i,needs:{own:f,sentinels:u},why:c,log:o}}function R0(t,e){let{persistent:n,minReplicas:r}=t.
+    plan;return!n||e===void 0?!1:k(t).filter(({term:o,server:i})=>o.epoch===e&&i==="running").length>=r}function E0({now:t,plan:e,sentinels:n}){let r=N(n.get(e.nearest),
+    t-Sv);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=N(s,t-Sv);return o!==void 0&&o.epoch<r.epoch})}function A0(t,{maintenance:e,saved:n},r,s){let o=[],
+    i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?1e3:vv,nearest:1e3},{prioritySetAt:c}=e,l=n.restart?.substitute==="snapshot"&&!rn(r,t.plan.me),u=is(t,n.restart)&&!l?
+    {...r,isOnDisk:!0}:r,{orders:f,holds:m}=bv(t.plan,e,u,i);if(i&&t.promoteOrdered&&f.push({do:"forget-promote"}),(s?r.priority!==0:i&&r.priority===0)&&Ue(t)-(c??-1/0)>=
+    1e3/2){let[v,A]=s?[0,"lagging"]:[g0,"in-sync"];f.push({do:"set-priority",value:v}),o.push(S("priority",{value:v,reason:A})),c=t.now}return{memory:{maintenance:{
     role:"replica",file:m,prioritySetAt:c},saved:n.seenAsMaster?{...n,seenAsMaster:!1}:n},orders:f,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function bv({
     persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e==="outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"\
     set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||!n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:[
-    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var xP=3,nu=1200,OP=4e3,MP=6e4,kP=h({},"no sync is failing");function Rv(t,e,n){let{now:r,plan:s}=t,o=R(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
-    o.linkUp||n.isLeading)return kP;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
+    "incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}var x0=3,np=1200,O0=4e3,M0=6e4,P0=h({},"no sync is failing");function Rv(t,e,n){let{now:r,plan:s}=t,o=R(t);if(!n||!o)return h(e,"no server");if(o.role==="master"||
+    o.linkUp||n.isLeading)return P0;let{epoch:i}=n.ballot,a=!!(n.disk?.isFull||n.disk?.hasFailed||o.hasRewriteFailed),d=e.epoch===i&&e.lacksRoom===a?e:{epoch:i,lacksRoom:a};
     if(r<(d.heldUntil??r))return h(d,"waiting before the next full sync");if(o.master===s.me)return h({...d,heldUntil:void 0},"the server has no master");let{tryingSince:c=r,
-    wasSyncing:l=!1}=d,u=l&&!o.syncing,p=(d.failures??0)+Number(u),f=a?!o.syncing&&(u||r-c>=nu):u&&p>xP,m=T(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
-    g=(m??0)-(y??0);if(!f&&g<=(d.delayMs?1:s.servers.length+1)){let v={...d,tryingSince:c,failures:p,syncsBefore:y,wasSyncing:o.syncing,heldUntil:void 0};return h(v,
-    "trying to sync",r-c>=nu?{servers:1e3}:void 0)}return PP(t,{...d,failures:p})}function PP({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(MP,
-    n.delayMs?2*n.delayMs:OP),a=t+i+e.ordinal*nu;return{...h({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[S("full-sync-dela\
-    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var Ev=50,Av=500,IP=3e3;function xv(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=C(t,n.master);if(c===void 0||d<r.epoch||o||
-    !n.isWritable||!x(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:u=i,announcedAt:p}=l;if(s&&p===void 0){let m=Y(t).
-    filter(y=>y.term.epoch===d).length;if(!a.isDurable&&m<a.minReplicas&&i-u<Ev)return{...h(l,"waiting for the replicas to join"),again:u+Ev-i}}else{let m=(p??u)+Av,
+    wasSyncing:l=!1}=d,p=l&&!o.syncing,u=(d.failures??0)+Number(p),f=a?!o.syncing&&(p||r-c>=np):p&&u>x0,m=T(t.servers.get(o.master),c)?.fullSyncs,{syncsBefore:y=m}=d,
+    g=(m??0)-(y??0);if(!f&&g<=(d.delayMs?1:s.servers.length+1)){let v={...d,tryingSince:c,failures:u,syncsBefore:y,wasSyncing:o.syncing,heldUntil:void 0};return h(v,
+    "trying to sync",r-c>=np?{servers:1e3}:void 0)}return k0(t,{...d,failures:u})}function k0({now:t,plan:e},n){let{epoch:r,lacksRoom:s,failures:o}=n,i=Math.min(M0,
+    n.delayMs?2*n.delayMs:O0),a=t+i+e.ordinal*np;return{...h({epoch:r,lacksRoom:s,failures:o,delayMs:i,heldUntil:a},"a full sync has failed"),log:[S("full-sync-dela\
+    yed",{seconds:i/1e3,reason:s?"volume-unusable":"syncs-fail"})]}}var Ev=50,Av=500,I0=3e3;function xv(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=C(t,n.master);if(c===void 0||d<r.epoch||o||
+    !n.isWritable||!x(t))return h(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:p=i,announcedAt:u}=l;if(s&&u===void 0){let m=Y(t).
+    filter(y=>y.term.epoch===d).length;if(!a.isDurable&&m<a.minReplicas&&i-p<Ev)return{...h(l,"waiting for the replicas to join"),again:p+Ev-i}}else{let m=(u??p)+Av,
     y=!1;for(let g of t.sentinels.values())y||=(N(g,m)?.epoch??d)<d;if(!y)return h(l,"the Sentinels report the current epoch")}return{...h({...l,announcedAt:i},"ann\
     ouncing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function Ov(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.isDurable||n.master===
-    s.ordinal)return ru;if(R(t)?.role!=="master"){for(let y of i.values())if(N(y,o-Av)?.failoverInProgress)return{...ru,needs:{own:50}};return ru}let{since:a,number:d}=e,
+    s.ordinal)return rp;if(R(t)?.role!=="master"){for(let y of i.values())if(N(y,o-Av)?.failoverInProgress)return{...rp,needs:{own:50}};return rp}let{since:a,number:d}=e,
     c={allReplicas:100};if(a===void 0){let y={since:o,number:r()};return{...h(y,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:y.number}]}}if(d===
-    void 0||o-a>IP)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),u=l.find(({leader:y,epoch:g})=>l.filter(v=>v.leader===
-    y&&v.epoch===g).length>=_(s.sentinels.length)),p=s.sentinelIds.indexOf(u?.leader??""),f=i.get(s.sentinels[p]??"");if(!u||!f||f.replicasAt<a||!f.replicas?.get(s.
-    me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=u;return{...h({since:a},"announced the promotion",{sentinels:0}),
-    orders:[{do:"announce",master:s.me,epoch:m}],log:[S("promotion-announced",{epoch:m,elected:`${p}`,oldMaster:C(t,n.master)})]}}var ru=h({},"no promotion by a Sen\
+    void 0||o-a>I0)return h(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:y})=>y?.order===d?[y]:[]),p=l.find(({leader:y,epoch:g})=>l.filter(v=>v.leader===
+    y&&v.epoch===g).length>=_(s.sentinels.length)),u=s.sentinelIds.indexOf(p?.leader??""),f=i.get(s.sentinels[u]??"");if(!p||!f||f.replicasAt<a||!f.replicas?.get(s.
+    me)?.includes("promoted"))return h(e,"no elected Sentinel lists this server as promoted",c);let{epoch:m}=p;return{...h({since:a},"announced the promotion",{sentinels:0}),
+    orders:[{do:"announce",master:s.me,epoch:m}],log:[S("promotion-announced",{epoch:m,elected:`${u}`,oldMaster:C(t,n.master)})]}}var rp=h({},"no promotion by a Sen\
     tinel");var _a=2e9;function Cs({incarnation:t}){return t?.record?.phase==="receiving"&&t.record.writer?.isPending===!0}function Mv(t){let{incarnation:e,plan:n,sentinel:r,
     sentinels:s}=t;if(!Cs(t)&&e?.record?.phase!=="promoting")return!1;let o=N(s.get(n.nearest),r.since);return o===void 0||o.downAfter===_a}function Na(t){if(!Cs(t))
     return!1;let{now:e,plan:n,sentinel:r,sentinels:s}=t,o=e-j;return n.hasSentinel&&r.state!=="absent"&&!N(s.get(n.nearest),o)||D(t,o).answered<_(n.sentinels.length)}
-    function kv(t,{downAfter:e}){return t.downAfter===_a&&t.monitorsReplica===!0&&t.heardMs<e}var Pv=6e4,TP=400,_P=1e3,NP=500;function Iv({isDurable:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-_P,Math.floor(r/2))}function Tv(t,e,n){let{plan:r,
-    now:s,sentinel:o}=t,i=t.sentinels.get(r.nearest),a=N(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(kv(a,r)&&
-    !n.isNodeLost)return{...h(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=CP(t,e.busyAt,n,a.master,i.viewAt-
-    a.heardMs),l=n.isPatient||d!==void 0?Pv:r.downAfter,u=n.isNodeLost?TP:l,p=e.ms===u&&e.run===o.run;if(p&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is se\
-    t");let{orderedAt:f=-1/0}=e,m=p&&e.isConfirmed||a.downAfter===u&&i.viewAt>=f,y=!m&&(!p||i.viewAt>=f&&s-f>=NP);return{memory:{ms:u,run:o.run,isConfirmed:m,busyAt:d,
-    orderedAt:y?s:f},orders:y?[{do:"set-down-after",ms:u}]:[],needs:{nearest:200},why:`setting down-after to ${u} ms`,log:c}}function CP(t,e,{isMaster:n,own:r},s,o){
-    let{now:i,plan:a,busySince:d}=t,c=d===void 0?"running":Cn(t)?"busy":"unresponsive",l=n?c:L(t,a.servers.indexOf(s))?.server,p=((n?r?.server:l)==="unresponsive"||
-    e!==void 0)&&Ei(t,r);if(l==="busy"||p){let f=S("busy",{downAfterMs:Pv,reason:p?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===
+    function Pv(t,{downAfter:e}){return t.downAfter===_a&&t.monitorsReplica===!0&&t.heardMs<e}var kv=6e4,T0=400,_0=1e3,N0=500;function Iv({isDurable:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-_0,Math.floor(r/2))}function Tv(t,e,n){let{plan:r,
+    now:s,sentinel:o}=t,i=t.sentinels.get(r.nearest),a=N(i,o.since);if(!r.hasSentinel||o.state!=="running"||!i||!a)return h(e,"no Sentinel is running");if(Pv(a,r)&&
+    !n.isNodeLost)return{...h(e,"the local Sentinel has not read the master's new role",{nearest:200}),again:200};let{busyAt:d,log:c}=C0(t,e.busyAt,n,a.master,i.viewAt-
+    a.heardMs),l=n.isPatient||d!==void 0?kv:r.downAfter,p=n.isNodeLost?T0:l,u=e.ms===p&&e.run===o.run;if(u&&e.isConfirmed&&d===e.busyAt)return h(e,"down-after is se\
+    t");let{orderedAt:f=-1/0}=e,m=u&&e.isConfirmed||a.downAfter===p&&i.viewAt>=f,y=!m&&(!u||i.viewAt>=f&&s-f>=N0);return{memory:{ms:p,run:o.run,isConfirmed:m,busyAt:d,
+    orderedAt:y?s:f},orders:y?[{do:"set-down-after",ms:p}]:[],needs:{nearest:200},why:`setting down-after to ${p} ms`,log:c}}function C0(t,e,{isMaster:n,own:r},s,o){
+    let{now:i,plan:a,busySince:d}=t,c=d===void 0?"running":Cn(t)?"busy":"unresponsive",l=n?c:L(t,a.servers.indexOf(s))?.server,u=((n?r?.server:l)==="unresponsive"||
+    e!==void 0)&&Ei(t,r);if(l==="busy"||u){let f=S("busy",{downAfterMs:kv,reason:u?"stalled-disks":"long-script"});return{busyAt:i,log:e===void 0?[f]:[]}}return e===
     void 0?{}:l!=="running"?{log:[S("busy-timeout")]}:o<=e?{busyAt:e}:{log:[S("down-after-restored",{reason:"master-replied"})]}}var Ca={"read-only":"useless","master-isolated":"useless",unresponsive:"useless","failover-stuck":"useless","monitor-removed":"useless","clock-stepped":"blind",
-    "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},LP=Object.keys(
-    Ca),DP=3,FP=6e5,jP=25e3,_v={sentinels:1e3},Nv={sentinels:250,claims:250};function Cv(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
-    return h(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=FP&&(i={...i,restarts:0}),
-    r-(i.killedAt??-1/0)<5e3)return h(i,"the local Sentinel was killed");let a=$P(t,n);return a?Ca[a]==="useless"?su(t,i,a):i.restarts>=DP?Ds(i,`${a}: waiting until\
-     the local Sentinel has run for 10 min`):Ca[a]==="blind"&&UP(t)?su(t,i,a):WP(t,i,a):Ds({...i,missing:void 0},"the local Sentinel needs no restart")}function $P({
-    restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return LP.find(s=>n.includes(s)||r.some(
-    o=>o.reason===s))}function UP({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&N(n.get(r),t-j)?.subjectivelyDown)}function WP(t,e,n){let{now:r,
-    plan:s}=t,o=Ca[n]!=="working",i=s.sentinels.filter(l=>!BP(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
-    a.since>=jP;return i.length>0&&!(o&&c)?Ds(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,_v):!o&&!c?Ds(d,`${n}: waiting until all Sentinels have been \
-    healthy for 25 s`,_v):HP(t,d,n)}function BP({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return Ls(o,t)||o?.contact==="untrusted";let i=Ls(o,t)?o?.view:void 0;
-    return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function HP(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
+    "new-addresses":"blind","untrusted-certificate":"untrusted","new-certificate":"working","announces-ip-addresses":"working","stale-peer":"working"},L0=Object.keys(
+    Ca),D0=3,F0=6e5,j0=25e3,_v={sentinels:1e3},Nv={sentinels:250,claims:250};function Cv(t,e,n){let{now:r,plan:s,sentinel:o}=t;if(!s.hasSentinel||o.state!=="running")
+    return h(e,"no Sentinel is running");let i=e;if(i.runningSince!==o.since&&(i={restarts:i.restarts,runningSince:o.since}),i.restarts>0&&r-o.since>=F0&&(i={...i,restarts:0}),
+    r-(i.killedAt??-1/0)<5e3)return h(i,"the local Sentinel was killed");let a=$0(t,n);return a?Ca[a]==="useless"?sp(t,i,a):i.restarts>=D0?Ds(i,`${a}: waiting until\
+     the local Sentinel has run for 10 min`):Ca[a]==="blind"&&U0(t)?sp(t,i,a):W0(t,i,a):Ds({...i,missing:void 0},"the local Sentinel needs no restart")}function $0({
+    restartRequests:t,sentinel:e},n){if(n.length===0&&t.size===0)return;let r=[...t.values()].filter(({seenAt:s})=>s>e.since);return L0.find(s=>n.includes(s)||r.some(
+    o=>o.reason===s))}function U0({now:t,plan:e,sentinels:n}){return e.sentinels.some(r=>r!==e.nearest&&N(n.get(r),t-j)?.subjectivelyDown)}function W0(t,e,n){let{now:r,
+    plan:s}=t,o=Ca[n]!=="working",i=s.sentinels.filter(l=>!B0(t,l,o)),a=e.missing?.addresses.join()===i.join()?e.missing:{addresses:i,since:r},d={...e,missing:a},c=r-
+    a.since>=j0;return i.length>0&&!(o&&c)?Ds(d,`${n}: waiting for the Sentinel at ${i.join(" and ")}`,_v):!o&&!c?Ds(d,`${n}: waiting until all Sentinels have been \
+    healthy for 25 s`,_v):H0(t,d,n)}function B0({now:t,plan:e,sentinels:n},r,s){let o=n.get(r);if(s)return Ls(o,t)||o?.contact==="untrusted";let i=Ls(o,t)?o?.view:void 0;
+    return!i||i.failoverInProgress?!1:r===e.nearest||i.met&&!i.subjectivelyDown}function H0(t,e,n){let{now:r,plan:s,sentinels:o}=t,i=s.sentinels.slice(0,s.sentinels.
     indexOf(s.nearest)).find(f=>{let m=o.get(f);return m?.contact==="untrusted"||Ls(m,r)&&m?.claim?.isHeld});if(i)return Ds(e,`${n}: the Sentinel at ${i} restarts f\
     irst`,Nv);let a=f=>h({...e,claim:f},`${n}: claiming the next restart`,Nv),{claim:d}=e;if(!d)return{...a({orderedAt:r}),orders:[{do:"claim-restart",holds:!0}]};let c=o.
-    get(s.nearest);if(Ls(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:l=r}=d,u=f=>f.claim?.isHeld===!1&&f.
-    claim.at>l;return[...o.values()].every(f=>f===c||!Ls(f,r)||u(f)&&f.viewAt>l)?su(t,e,n):a({...d,shownAt:l})}function Ls(t,e){return t?.contact==="answered"&&!Z(t,
-    e)}function Ds(t,e,n){return t.claim?{...h({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:h(t,e,n)}function su({now:t},e,n){let r=e.restarts+ +(e.
+    get(s.nearest);if(Ls(c,r)){if(!c?.claim||c.claim.at<=d.orderedAt)return a(d);if(!c.claim.isHeld)return a(void 0)}let{shownAt:l=r}=d,p=f=>f.claim?.isHeld===!1&&f.
+    claim.at>l;return[...o.values()].every(f=>f===c||!Ls(f,r)||p(f)&&f.viewAt>l)?sp(t,e,n):a({...d,shownAt:l})}function Ls(t,e){return t?.contact==="answered"&&!Z(t,
+    e)}function Ds(t,e,n){return t.claim?{...h({...t,claim:void 0},e,n),orders:[{do:"claim-restart",holds:!1}]}:h(t,e,n)}function sp({now:t},e,n){let r=e.restarts+ +(e.
     killedAt===void 0&&n!=="read-only");return{...h({...e,restarts:r,killedAt:t},`${n}: killing the local Sentinel`),orders:[{do:"end-sentinel",reason:n}],log:[S("s\
-    entinel-killed",{reason:n})]}}var VP=1e4,qP=3e3;function Lv(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?jv(t,e):GP(t,e):h(e,"no Sentinel in this pod")}function Dv({
-    now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=Jl}function GP(t,e){let{now:n,plan:r,sentinel:s,
+    entinel-killed",{reason:n})]}}var V0=1e4,q0=3e3;function Lv(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?jv(t,e):G0(t,e):h(e,"no Sentinel in this pod")}function Dv({
+    now:t,plan:e,sentinel:n,sentinels:r}){let s=r.get(e.nearest)?.pendingSince;return s!==void 0&&t-Math.max(s,n.since)>=Jl}function G0(t,e){let{now:n,plan:r,sentinel:s,
     sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=N(i,Math.max(s.since,n-2500));if(s.state!=="running"||!a)return h(e,"the local Sentinel does not reply yet",{nearest:200});
     let d=!!(o.hadData||e.sentinel.hadDataRecorded),c=d?{nearest:e.saved.patient?300:1e3}:{nearest:300,replicas:1e3},l={sentinel:e.sentinel,saved:e.saved,why:"the l\
     ocal Sentinel is running",orders:[],needs:c,log:[]};return!d&&a.hasLinkedReplica&&(l.orders.push({do:"set-fact",fact:"had-data",holds:!0}),l.sentinel={...l.sentinel,
-    hadDataRecorded:!0}),l.saved.patient&&YP(t,a,d,l),{memory:l.sentinel===e.sentinel&&l.saved===e.saved?e:{sentinel:l.sentinel,saved:l.saved},orders:l.orders,needs:c,
-    why:l.why,log:l.log}}function YP(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&XP(t,e.master);if(r.why="the local Sentinel has \
+    hadDataRecorded:!0}),l.saved.patient&&Y0(t,a,d,l),{memory:l.sentinel===e.sentinel&&l.saved===e.saved?e:{sentinel:l.sentinel,saved:l.saved},orders:l.orders,needs:c,
+    why:l.why,log:l.log}}function Y0(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.sentinel,a=!e.met&&X0(t,e.master);if(r.why="the local Sentinel has \
     not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||
-    e.epoch>0)&&s-o>=VP;if(a||!(e.met||d)){r.needs.servers=1e3,a&&KP(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
-    r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function KP(t,e){let{masterRepliesSince:n,
-    reconnectAfter:r=qP}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(S("senti\
-    nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function XP({servers:t,now:e},n){let r=t.
-    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var zP=1e4,JP=500;function Fv(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
+    e.epoch>0)&&s-o>=V0;if(a||!(e.met||d)){r.needs.servers=1e3,a&&K0(s,r);return}r.saved={...r.saved,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},
+    r.why=e.met?"the local Sentinel has reached the master":"the local Sentinel did not reach the master within its startup grace period"}function K0(t,e){let{masterRepliesSince:n,
+    reconnectAfter:r=q0}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(S("senti\
+    nel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function X0({servers:t,now:e},n){let r=t.
+    get(n);return r?.contact==="answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}var z0=1e4,J0=500;function Fv(t,e){let{plan:n,sentinel:r,sentinelState:s}=t;
     return Cs(t)?{...n.hasSentinel&&r.state==="waiting"&&s.master!==void 0?jv(t,e):h(e,"a cutover is pending"),needs:Na(t)?{sentinels:50,reconnect:50}:{sentinels:500}}:
     h(e,"no Sentinel runs while the topology is read-only")}function jv(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&
     s>=t.sentinel.since&&n-s<5e3?{...h(e,"start requested"),again:100}:r.master!==void 0?$v(t,e,r.master,r,[S("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
-    QP(t,La(e,{adoptingSince:o,startedAt:void 0}),o)}function QP(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=n0(t,i?
-    a:o??n);if(d.asking!==void 0)return i?ou(e):iu(e,`querying ${d.asking}`,{sentinels:200});let c=D(t,i?a:o??a,s.nearest),l=c.answered===0?e0(d):void 0;if(l!==void 0)
-    return iu(e,l,{sentinels:500});let u=ZP(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,f=!s.isDurable&&(p||d.someUnreached);if(f&&i)return ou(La(e,
-    {adopted:u,seesDown:p}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,zP)+1e3;return{...ou(La(e,{adopted:u,seesDown:p,heldUntil:r+m})),log:[S("sentinel-st\
-    art-delayed",{seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return t0(t,La(e,r0),u,c.answered)}function ZP(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.
-    epoch??0)?{master:e,epoch:n}:t}function e0({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Senti\
-    nels do not accept each other's certificates":void 0}function t0(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.
+    Q0(t,La(e,{adoptingSince:o,startedAt:void 0}),o)}function Q0(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=nk(t,i?
+    a:o??n);if(d.asking!==void 0)return i?op(e):ip(e,`querying ${d.asking}`,{sentinels:200});let c=D(t,i?a:o??a,s.nearest),l=c.answered===0?ek(d):void 0;if(l!==void 0)
+    return ip(e,l,{sentinels:500});let p=Z0(e.sentinel.adopted,c),u=e.sentinel.seesDown===!0||d.seesDown,f=!s.isDurable&&(u||d.someUnreached);if(f&&i)return op(La(e,
+    {adopted:p,seesDown:u}));if(f&&o===void 0){let m=Math.min(s.failoverTimeout,z0)+1e3;return{...op(La(e,{adopted:p,seesDown:u,heldUntil:r+m})),log:[S("sentinel-st\
+    art-delayed",{seconds:m/1e3,reason:"vote-record-may-be-lost"})]}}return tk(t,La(e,rk),p,c.answered)}function Z0(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.
+    epoch??0)?{master:e,epoch:n}:t}function ek({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Senti\
+    nels do not accept each other's certificates":void 0}function tk(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.
     max(i,s.leaderEpoch),currentEpoch:Math.max(i,s.currentEpoch)},d=n?[S("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return $v(t,e,n?.master??
-    o.servers[0],a,d)}function La(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function iu(t,e,n){return{...h(t,e,n),again:100}}function ou(t){return iu(t,"delay\
-    ing the start, so that this Sentinel cannot vote twice in one election",{sentinels:JP})}function n0(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};
+    o.servers[0],a,d)}function La(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function ip(t,e,n){return{...h(t,e,n),again:100}}function op(t){return ip(t,"delay\
+    ing the start, so that this Sentinel cannot vote twice in one election",{sentinels:J0})}function nk(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};
     for(let r of t.plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=N(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(Z(
     s,t.now))n.someUnreached=!0;else if(ot(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
-    sed"||s.askedAt<e)return{...n,asking:r}}return n}var r0={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function $v(t,e,n,r,s){let o=t.sentinelState.
+    sed"||s.askedAt<e)return{...n,asking:r}}return n}var rk={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function $v(t,e,n,r,s){let o=t.sentinelState.
     hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r,d=Cs(t)&&{downAfter:_a};return{memory:{sentinel:{...e.sentinel,startedAt:t.
     now,graceSince:void 0},saved:{...e.saved,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i,...d}],needs:{},why:"star\
-    ting the local Sentinel",log:[...s,S("start-sentinel",{master:n,epoch:o})],again:100}}var s0=4e3;function Uv({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.isDurable||!t.hasSentinel||!o?.isLeading)return;let i=N(r.get(t.nearest),Math.max(n.since,
-    e-j));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function Wv({now:t},e){return e!==void 0&&t-e>=s0}var o0=1e3,Da=3e4,i0=8,Fa=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=a0();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
+    ting the local Sentinel",log:[...s,S("start-sentinel",{master:n,epoch:o})],again:100}}var sk=4e3;function Uv({plan:t,now:e,sentinel:n,sentinels:r},s,o){if(t.isDurable||!t.hasSentinel||!o?.isLeading)return;let i=N(r.get(t.nearest),Math.max(n.since,
+    e-j));return i?.elected&&(i.monitored??i.master)===t.me&&i.epoch<=o.term.epoch?s??e:void 0}function Wv({now:t},e){return e!==void 0&&t-e>=sk}var ok=1e3,Da=3e4,ik=8,Fa=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=ak();why=new Map;again=1e3;nextNumber=()=>(this.numbers++,this.numbers);add(e,n){
     for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.needs[o];i!==void 0&&
     (a===void 0||i<a)&&(this.needs[o]=i)}return this.why.set(e,n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.again),n.memory}hasOrdered(e){return this.
     orders.some(n=>n.do===e)}reasonOf(e){return this.why.get(e)}logWaiting(e,n,r){if(r===void 0)return n.reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,
-    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=o0&&e-a>=Da,c=e-(i[0]?.at??s)>=Da;if(!d&&!c)return{
-    reason:r,since:s,changedAt:o,logged:i};this.log.push(S("waiting",{},r));let l=i.filter(u=>u.reason!==r).slice(0,i0-1);return{reason:r,since:s,changedAt:o,logged:[
+    o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(p=>p.reason===r)?.at??Number.NEGATIVE_INFINITY,d=e-o>=ok&&e-a>=Da,c=e-(i[0]?.at??s)>=Da;if(!d&&!c)return{
+    reason:r,since:s,changedAt:o,logged:i};this.log.push(S("waiting",{},r));let l=i.filter(p=>p.reason!==r).slice(0,ik-1);return{reason:r,since:s,changedAt:o,logged:[
     {reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:s,why:o,again:i}=this,{reason:a,since:d}=e.waiting;return{memory:e,orders:n,needs:s,log:r,why:o,waiting:a===
-    void 0?void 0:{reason:a,since:d},again:i}}};function a0(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,claims:void 0,
-    heartbeat:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function au(t={}){return{saved:{seenAsMaster:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:Qe,role:{}},failover:{},switchover:{},announcement:{},sentinelPromotion:{},
+    void 0?void 0:{reason:a,since:d},again:i}}};function ak(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,claims:void 0,
+    heartbeat:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function ap(t={}){return{saved:{seenAsMaster:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:Qe,role:{}},failover:{},switchover:{},announcement:{},sentinelPromotion:{},
     start:{},maintenance:{},lag:Aa,failoverReadiness:{},pause:{mayBePaused:t.paused??!1},nodeLoss:{},clientRedirect:{},hang:{},disk:{samples:[]},slowMaster:{},suspicion:void 0,
     rejections:{rejectedAt:t.hasSkipped?0:void 0},syncBackoff:{},clockStep:{},sentinel:{hadDataRecorded:!1},sentinelRestart:{restarts:0},downAfter:{},busyLoop:{everyMs:Ql,
-    seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function Bv(t,e){let n=new Fa(e.numbers),r={...e};r.receiving=hv(t,r.receiving,r.member.report,n);let s=yv(t);if(!s){t.plan.hasServer&&(d0(t,r,n),c0(t,r,n),u0(t,
-    r,n),p0(t,r,n)),m0(t,r,n);let i=Cv(t,r.sentinelRestart,h0(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",KS(t,r.clockStep));
-    let o=s?n.reasonOf("phase"):y0(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function d0(t,e,n){e.lag=n.add("lag",jg(t,
+    seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}function Bv(t,e){let n=new Fa(e.numbers),r={...e};r.receiving=hv(t,r.receiving,r.member.report,n);let s=yv(t);if(!s){t.plan.hasServer&&(dk(t,r,n),ck(t,r,n),pk(t,
+    r,n),uk(t,r,n)),mk(t,r,n);let i=Cv(t,r.sentinelRestart,hk(t,r));r.sentinelRestart=n.add("sentinel-restart",i)}r.clockStep=n.add("clock-step",KS(t,r.clockStep));
+    let o=s?n.reasonOf("phase"):yk(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function dk(t,e,n){e.lag=n.add("lag",jg(t,
     e.lag));let r=Nh(t,e.rejections,e.member.report,e.lag);e.rejections=n.add("rejected-commands",r);let s=e.rejections.rejectedAt!==void 0||void 0;s!==e.saved.hasSkipped&&
-    (e.saved={...e.saved,hasSkipped:s});let o=rS(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",o)}function c0(t,e,n){let{report:r}=e.member;
-    e.disk=n.add("disk",Ph(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",IS(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",Ng(t,e.suspicion,r)),e.syncBackoff=
-    n.add("sync-backoff",Rv(t,e.syncBackoff,r))}function l0(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
-    n.epoch,...Dh(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function u0(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=Yl(t,e.pause);let{pausedAt:o}=e.
+    (e.saved={...e.saved,hasSkipped:s});let o=rS(t,e.failoverReadiness,e.lag);e.failoverReadiness=n.add("failover-readiness",o)}function ck(t,e,n){let{report:r}=e.member;
+    e.disk=n.add("disk",kh(t,e.disk,n.nextNumber)),e.slowMaster=n.add("slow-master",IS(t,e.slowMaster,r)),e.suspicion=n.add("suspicion",Ng(t,e.suspicion,r)),e.syncBackoff=
+    n.add("sync-backoff",Rv(t,e.syncBackoff,r))}function lk(t,{disk:e,suspicion:n,slowMaster:r,rejections:s}){return{disk:e.health,suspectedEpoch:n?.suspectsMaster&&
+    n.epoch,...Dh(t,s),hasLeftSlowDisk:r.askedAt!==void 0||void 0}}function pk(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;e.pause=Yl(t,e.pause);let{pausedAt:o}=e.
     pause;e.nodeLoss=n.add("node-loss",xS(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="won",a={own:s,hasVotes:i,cannotSync:e.syncBackoff.delayMs!==void 0,
     fasterReplicas:e.slowMaster.successors,awaitsRepair:t.stopRequestedAt!==void 0&&Lh(t,e.rejections),lag:e.lag,pausedAt:o};e.switchover=n.add("switchover",BS(t,e.
     switchover,a));let d=bS(t,e.member);if(d&&s){let v={member:d,own:s,switchover:HS(e.switchover,s),isNodeLost:Ta(e.nodeLoss)},{failover:A,ballot:b,choice:E}=n.add(
     "failover",zg(t,e.failover,v,n));e.failover=A,(b||E)&&(d={...d,ballot:b??d.ballot,choice:E})}let c=e.switchover.stopping!==void 0,l=t.stopRequestedAt!==void 0||
-    c,u=is(t,e.saved.restart),p=di(t,e.saved.restart),f=Ug(t,e.lag,s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=RS(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,
-    isUnloaded:u,hasLostFile:p,replication:f,isSyncHeld:m,skipsRejectedIn:e.saved.skipsRejectedIn,health:l0(t,e)},n),e.start=n.add("start",sv(t,e.start)??Gm(t,e.start,
+    c,p=is(t,e.saved.restart),u=di(t,e.saved.restart),f=Ug(t,e.lag,s,c),m=e.syncBackoff.heldUntil!==void 0;e.member=RS(t,e.member,d,{pausedAt:o,isStopping:l,isExiting:c,
+    isUnloaded:p,hasLostFile:u,replication:f,isSyncHeld:m,skipsRejectedIn:e.saved.skipsRejectedIn,health:lk(t,e)},n),e.start=n.add("start",sv(t,e.start)??Gm(t,e.start,
     d));let{report:y}=e.member;if(!y)return;n.add("forced-promotion",Mm(t,y)),e.announcement=n.add("announcement",xv(t,e.announcement,y));let g=Ov(t,e.sentinelPromotion,
-    y,r);e.sentinelPromotion=n.add("sentinel-promotion",g)}function p0(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;if(n.hasOrdered("start-server")){let{substitute:p}=e.
-    start;e.saved={...e.saved,seenAsMaster:!1,skipsRejectedIn:void 0,restart:p&&{substitute:p}}}let{role:o}=e.member.role;if(o){let p=o.kind==="follower"&&o.skipsRejected?
-    o.epoch:void 0;p!==e.saved.skipsRejectedIn&&(e.saved={...e.saved,skipsRejectedIn:p})}e.pause=n.add("pause",kS(t,e.pause,f0(e),r));let i=e.pause.mayBePaused;i!==
+    y,r);e.sentinelPromotion=n.add("sentinel-promotion",g)}function uk(t,e,n){let{nextNumber:r}=n,{report:s}=e.member;if(n.hasOrdered("start-server")){let{substitute:u}=e.
+    start;e.saved={...e.saved,seenAsMaster:!1,skipsRejectedIn:void 0,restart:u&&{substitute:u}}}let{role:o}=e.member.role;if(o){let u=o.kind==="follower"&&o.skipsRejected?
+    o.epoch:void 0;u!==e.saved.skipsRejectedIn&&(e.saved={...e.saved,skipsRejectedIn:u})}e.pause=n.add("pause",PS(t,e.pause,fk(e),r));let i=e.pause.mayBePaused;i!==
     e.saved.paused&&(e.saved={...e.saved,paused:i});let a=s?.isLeading&&!i?s.term.epoch:void 0,d={maintenance:e.maintenance,saved:e.saved},c=s?.replication?.unpromotable.
     includes(s.ordinal);Object.assign(e,n.add("maintenance",wv(t,d,a,c)));let l=n.add("restart",Km(t,e.saved.restart));l!==e.saved.restart&&(e.saved={...e.saved,restart:l});
-    let u={own:s,isUnloaded:is(t,l),hasLostFile:di(t,l),isStopping:e.switchover.stopping!==void 0,needsRepair:Fh(t,s)};e.hang=n.add("hang",QS(t,e.hang,e.saved.seenAsMaster,
-    u)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.add("incarnation-id",ev(t,e.incarnationId)))}function f0({switchover:t,member:e}){return VS(t)?"switch\
-    over":e.isDeposed?"deposed":void 0}function m0(t,e,n){if(!x(t)){let{sentinel:d,saved:c}=e,l=Fv(tu(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentinel",l));
+    let p={own:s,isUnloaded:is(t,l),hasLostFile:di(t,l),isStopping:e.switchover.stopping!==void 0,needsRepair:Fh(t,s)};e.hang=n.add("hang",QS(t,e.hang,e.saved.seenAsMaster,
+    p)),!n.hasOrdered("save-incarnation")&&(e.incarnationId=n.add("incarnation-id",ev(t,e.incarnationId)))}function fk({switchover:t,member:e}){return VS(t)?"switch\
+    over":e.isDeposed?"deposed":void 0}function mk(t,e,n){if(!x(t)){let{sentinel:d,saved:c}=e,l=Fv(tp(t),{sentinel:d,saved:c});Object.assign(e,n.add("sentinel",l));
     return}e.clientRedirect=n.add("client-redirect",Ig(t,e.clientRedirect));let r={sentinel:e.sentinel,saved:e.saved},s=e.clientRedirect.isSentinelStopped&&t.sentinel.
-    state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):Lv(tu(t),r);Object.assign(e,n.add("sentinel",
+    state==="waiting"?h(r,"the local Sentinel stays stopped, because the other side of the partition may have a master"):Lv(tp(t),r);Object.assign(e,n.add("sentinel",
     s));let{patient:o,seenAsMaster:i}=e.saved,a={own:e.member.report,isPatient:o,isMaster:i,isNodeLost:Ta(e.nodeLoss)};e.downAfter=n.add("down-after",Tv(t,e.downAfter,
-    a)),e.sentinelElectedAt=Uv(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("busy-loop",ZS(t,e.busyLoop))}function h0(t,e){if(!x(t))return Mv(t)?[]:["read-only"];let n=[];
+    a)),e.sentinelElectedAt=Uv(t,e.sentinelElectedAt,a.own),e.busyLoop=n.add("busy-loop",ZS(t,e.busyLoop))}function hk(t,e){if(!x(t))return Mv(t)?[]:["read-only"];let n=[];
     return e.clientRedirect.isSentinelStopped&&n.push("master-isolated"),Dv(t)&&n.push("unresponsive"),Wv(t,e.sentinelElectedAt)&&n.push("failover-stuck"),XS(t,e.clockStep)&&
-    n.push("clock-stepped"),n}function y0(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&x(t)?n.reasonOf("sentinel"):
+    n.push("clock-stepped"),n}function yk(t,e,n){if(!t.plan.hasServer)return t.sentinel.state==="waiting"&&e.sentinel.startedAt===void 0&&x(t)?n.reasonOf("sentinel"):
     void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("start")!==Wc)return n.reasonOf("start");if(!(!r&&!Fs(e)))return n.reasonOf(
     "recovery")??n.reasonOf("failover")}function Fs({failover:t,switchover:e}){return!e.current&&(t.sealedSince!==void 0||t.attempt!==void 0)}var ja=class{passwordRotation;renewal;staleEntries;clockSkew;memoryLimit;fragmentationGuard;workload;userUpdates;settingsGuard;driver;tasks;constructor(e,n){let{
-    settings:r,plan:s,tlsStore:o,passwords:i,transport:a,log:d}=e,{driver:c,lifecycle:l,executor:u,sentinelOrders:p}=n,{redis:f,volume:m}=l;this.driver=c,this.passwordRotation=
-    new Yi(e,p);let y=v=>(A,b)=>c.requestRestart(v,A,b);this.renewal=o&&new Sa(e,o,y("tls")),this.userUpdates=new Ji(e,v=>u.enqueueWrite("save-rules",v)),s.hasSentinel&&
+    settings:r,plan:s,tlsStore:o,passwords:i,transport:a,log:d}=e,{driver:c,lifecycle:l,executor:p,sentinelOrders:u}=n,{redis:f,volume:m}=l;this.driver=c,this.passwordRotation=
+    new Yi(e,u);let y=v=>(A,b)=>c.requestRestart(v,A,b);this.renewal=o&&new Sa(e,o,y("tls")),this.userUpdates=new Ji(e,v=>p.enqueueWrite("save-rules",v)),s.hasSentinel&&
     (this.staleEntries=new ca(new la(e,y("entries")))),s.hasServer&&(this.clockSkew=new ea(e,a.servers),this.memoryLimit=new ta(e,r.memory,f),this.fragmentationGuard=
     new na(e),this.workload=new oa(e,()=>this.shouldAcceptWrites,()=>this.userUpdates.serverUpdate)),this.settingsGuard=new fa(e,{requestRestart:y("settings"),downAfter:()=>c.
     memory.downAfter.isConfirmed?c.memory.downAfter.ms:void 0,wasWritable:()=>{R(c.observed)?.role==="replica"&&(c.observed.divergedRun=c.observed.server.run)},followerRole:()=>{
     let{report:v}=c.memory.member,{role:A,pending:b}=c.memory.member.role;return v?.hasCaughtUp&&b===void 0&&A?.kind==="follower"?A:void 0},isFsyncLeftToRelay:()=>{
     let{role:v}=c.memory.member.role;return v?.kind==="leader"&&v.isWritable&&n.relayFsyncs()},reapply:v=>c.reapply(v),overridesAof:()=>m.isConverting||this.mayLackData,
     log:n.log});let g=[ay(e,()=>c.peers.expireNearest()),this.passwordRotation,this.userUpdates,new Hi(r,i,d),this.renewal,r.gatewayPort!==void 0&&new Wi(e),this.staleEntries,
-    this.clockSkew,this.memoryLimit,s.hasServer&&new ua(e),this.fragmentationGuard,this.workload,s.hasServer&&new Qi(f,r.memory,()=>c.memory.saved.seenAsMaster),this.
-    settingsGuard,s.hasServer&&new ji(e,()=>c.memory.member.role.role?.kind==="leader"),r.snapshots&&new Zi(e,m,v=>u.enqueueWrite("convert-data",v)),og(r.runDir)&&new da(
+    this.clockSkew,this.memoryLimit,s.hasServer&&new pa(e),this.fragmentationGuard,this.workload,s.hasServer&&new Qi(f,r.memory,()=>c.memory.saved.seenAsMaster),this.
+    settingsGuard,s.hasServer&&new ji(e,()=>c.memory.member.role.role?.kind==="leader"),r.snapshots&&new Zi(e,m,v=>p.enqueueWrite("convert-data",v)),og(r.runDir)&&new da(
     e,{isChangingMaster:()=>this.isChangingMaster,requestRestart:y("addresses"),reapplyRole:()=>c.reapply("role")})];this.tasks=g.filter(v=>!!v)}get passwordStates(){
     return Object.fromEntries([["internal users",this.passwordRotation.status],...this.userUpdates.states])}tick(e){let n=1/0;for(let r of this.tasks)n=Math.min(n,r.
     tick(e));return n}get shouldAcceptWrites(){let{switchover:e,member:n}=this.driver.memory,r=e.current!==void 0||n.isDeposed;return R(this.driver.observed)?.role===
@@ -1823,23 +1823,23 @@ data:
     driver,{failoverInProgress:r}=D(e,e.now-ye);return r||n.switchover.current!==void 0||Fs(n)}};var $a=class{observed;within;get lateAt(){return this.observed&&this.within!==void 0?this.observed.lastAt+this.within:Number.POSITIVE_INFINITY}expectWithin(e,n){
     this.within=this.observed&&e!==void 0&&n<this.observed.lastAt+e?e:void 0}received(e){let n=this.within!==void 0&&e<this.lateAt,{lastAt:r=Number.NEGATIVE_INFINITY,
     steadySince:s=e}=this.observed??{};return this.observed={lastAt:e,steadySince:e-r>800?e:s},n}};var js=Number.NEGATIVE_INFINITY;function Hv(){return{contact:"unknown",askedAt:js,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:js}}function Vv(){return{
-    contact:"unknown",askedAt:js,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:js,vote:void 0,replicas:void 0,replicasAt:js,claim:void 0}}var gr=5e3,du=200,g0=3,$s=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    contact:"unknown",askedAt:js,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:js,vote:void 0,replicas:void 0,replicasAt:js,claim:void 0}}var gr=5e3,dp=200,gk=3,$s=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
-    let o=this.isConnected?g0:this.reconnectDelay(r),i=()=>Math.max(at(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
+    let o=this.isConnected?gk:this.reconnectDelay(r),i=()=>Math.max(at(s.attemptAt,n),s.attemptAt+o);if(!s.inFlight){if(r<i())return i();this.poll(s,r,!0)}return s.
     dueAt=i(),s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,connectedOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.connection.connectedSince;
     if(n!==void 0&&e-Math.max(n,o??n)>=gr&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
     connectingSince!==void 0){let i=this.connectingSince+gr;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+gr}reconnectDelay(e){return this.
-    props.reconnectDelay?.(e)??du}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
+    props.reconnectDelay?.(e)??dp}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.connectedOnly)return n;let r=this.
     connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<gr))return this.connectingSince+
     gr}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.
     connection.ask(e.query,n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.poll(e,this.props.now(),r):s==="closed"&&r?this.poll(e,this.props.now(),!1):this.conclude(
     e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,
     connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<gr){this.props.changed();return}}else
-    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=S0(r),d=r!=="same"||
+    r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=Sk(r),d=r!=="same"||
     s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};
-    function S0(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var v0=50,w0=10,b0=50,R0=200,E0=500,A0=2e3,x0=1e3;function O0({state:t,since:e},n,r){return t==="waiting"?E0:t==="running"&&r-e<A0?w0:n===void 0||r-n<x0?b0:R0}var Ua=class{constructor(e){
+    function Sk(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var vk=50,wk=10,bk=50,Rk=200,Ek=500,Ak=2e3,xk=1e3;function Ok({state:t,since:e},n,r){return t==="waiting"?Ek:t==="running"&&r-e<Ak?wk:n===void 0||r-n<xk?bk:Rk}var Ua=class{constructor(e){
     this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.addSentinel(r)),this.nearest=this.
     sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)]),this.all=[...this.serverPollers,...this.sentinelPollers]}props;servers=new Map;sentinels=new Map;all;serverPollers;sentinelPollers;nearest;own;ownProcess={
     state:"absent",since:-1/0};goneSince;sentinelReconnectMs;get busySince(){return this.own?.seen.busySince}get awaitsLocalReply(){return this.own?.seen.pendingSince!==
@@ -1855,9 +1855,9 @@ data:
     watch":"peer",l),seen:a,queries:r.serverQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,reconnectDelay:l=>this.localDelay(l),onLost:()=>{
     c.expire("info"),o()}}});return c}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Vv();this.sentinels.set(e,a);let d=n.hasSentinel&&
     e===n.nearest;return new $s({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.
-    sentinelReconnectMs??(d?v0:du)})}localDelay(e){return O0(this.ownProcess,this.goneSince,e)}};function qv(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var M0=250,Wa=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
+    sentinelReconnectMs??(d?vk:dp)})}localDelay(e){return Ok(this.ownProcess,this.goneSince,e)}};function qv(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var Mk=250,Wa=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{imports:o,stored:i}=e;this.nonce=e.randomId(),this.observed=
     {...o,record:i,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
-    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:Pn(n),attached:zt(n,R(n)),lacksSentinel:r},
+    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:kn(n),attached:zt(n,R(n)),lacksSentinel:r},
     o=Na(n)&&{awaitsSentinels:!0};return{version:1,...e,...e.phase==="receiving"&&s,...o,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"\
     Another order is being executed."});return}let r=e.nonce===this.nonce;r&&(this.nonce=this.host.randomId()),this.observed.pending={order:e,receivedAt:this.now(),
     hasCurrentNonce:r},this.replyToFeeder=n,this.changed()}reply(e){let{replyToFeeder:n}=this;this.observed.pending?.order.order==="allow-start"&&!e&&(this.observed.
@@ -1865,17 +1865,17 @@ data:
     n.isSaving=!0,n.unusedId=r.randomId(),r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.
     POSITIVE_INFINITY;if(!e)return this.watches.clear(),this.peers.clear(),r;for(let s of Ts(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};
     this.watches.set(s,o),!o.isOpen&&(o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.
-    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+M0),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
+    watches.get(e)===n){if(n.isOpen=!1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+Mk),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l}=s;
     this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,writer:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var Ba=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
     at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};function Gv(t,e){if(e<1e3)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<1e3&&n!=="confirmed"&&n!=="heartbeat")return!1}return!0}function Yv(t,{member:e,disk:n,
     clockStep:r}){let{plan:s,server:o,sentinels:i,stopRequestedAt:a,isGatewayDown:d,busySince:c}=t,{report:l}=e;if(!l?.hasCaughtUp||!l.term.isWritable||o.state!=="r\
-    unning"||a!==void 0||c!==void 0||d||t.now<(r.behindUntil??0))return!1;let u=i.get(s.nearest);if(u?.pendingSince!==void 0||u?.view?.epoch!==l.term.epoch)return!1;
-    let p=L(t,l.term.master,1.2*At);return p?.isLeading===!0&&p.server==="running"&&Ih(t,n)}var P0=4500,Ha=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
-    Gv(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<P0}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
-    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var I0=100,Va=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
+    unning"||a!==void 0||c!==void 0||d||t.now<(r.behindUntil??0))return!1;let p=i.get(s.nearest);if(p?.pendingSince!==void 0||p?.view?.epoch!==l.term.epoch)return!1;
+    let u=L(t,l.term.master,1.2*At);return u?.isLeading===!0&&u.server==="running"&&Ih(t,n)}var kk=4500,Ha=class{needs={};steady=!1;decidedAt=Number.NEGATIVE_INFINITY;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=
+    Gv(e,n),this.decideAt=Math.min(s,r+n),this.decidedAt=r}mayRest(e){return this.steady&&e-this.decidedAt<kk}rested(e,n){this.decideAt=Math.min(n,e+1e3)}get isSteadyState(){
+    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var Ik=100,Va=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=
     new Ba(d,c),this.peers=new Ua({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new Wa(e.incarnation,()=>this.
     observed,d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,
-    restartRequests:this.restartRequests,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=au(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new Ha;heartbeats=new $a;agents=new Map;restartRequests=new Map;isDue=!1;pollAt=Number.
+    restartRequests:this.restartRequests,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=ap(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new Ha;heartbeats=new $a;agents=new Map;restartRequests=new Map;isDue=!1;pollAt=Number.
     POSITIVE_INFINITY;wakesAt;changed(){this.isDue||(this.isDue=!0,this.props.host.defer(()=>this.runOnce()))}unchanged(){this.scheduler.isSteadyState?this.isDue||this.
     sleep(this.props.host.clock.now()):this.changed()}reportReceived(e){let n=this.agents.get(e.ordinal)?.report!==e;this.agents.set(e.ordinal,{report:e,receivedAt:this.
     props.host.clock.now()});let{plan:r,epochRecord:s}=this.observed;r.detectNodeLoss&&e.ordinal===s?.term.master&&this.masterHeartbeatReceived(),n&&!this.canWait(e)&&
@@ -1885,9 +1885,9 @@ data:
     this.changed()}requestRestart(e,n,r){n&&this.restartRequests.set(e,{reason:n,seenAt:r}),(n||this.restartRequests.delete(e))&&this.changed()}reapply(e){let{memory:n}=this;
     this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:{...n,downAfter:{orderedAt:this.props.host.clock.now()}},this.changed()}runOnce(e=!1){this.isDue=!1;let{
     host:n,decide:r=Bv}=this.props,{observed:s,peers:o}=this,i=n.clock.now();s.now=i,s.realNow=n.clock.realNow();let{wallClockOffset:a=0}=s,d=Math.min(n.observe(s,i),
-    o.tick(i));o.setLocalProcess(s.server),s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<I0;if(e&&c&&
-    this.mayRest(i)){this.scheduler.rested(i,d),n.decided(),this.poll(i);return}let l=r(s,this.memory);this.decision=l;let{report:u}=l.memory.member,p=u!==void 0&&u!==
-    this.memory.member.report;this.memory=l.memory,p&&(n.publish(u),!this.canWait(u)&&this.memory.member.role.pending===void 0&&this.changed());for(let f of l.log)n.
+    o.tick(i));o.setLocalProcess(s.server),s.busySince=o.busySince,s.masterHeartbeats=this.heartbeats.observed;let c=Math.abs((s.wallClockOffset??0)-a)<Ik;if(e&&c&&
+    this.mayRest(i)){this.scheduler.rested(i,d),n.decided(),this.poll(i);return}let l=r(s,this.memory);this.decision=l;let{report:p}=l.memory.member,u=p!==void 0&&p!==
+    this.memory.member.report;this.memory=l.memory,u&&(n.publish(p),!this.canWait(p)&&this.memory.member.role.pending===void 0&&this.changed());for(let f of l.log)n.
     log(f);for(let f of l.orders)this.execute(f);n.persist(this.memory.saved,s),n.decided(),this.scheduler.decided(l,i,d),this.heartbeats.expectWithin(l.needs.heartbeat,
     i),this.poll(i)}mayRest(e){return!(this.peers.awaitsLocalReply||e>=this.heartbeats.lateAt)&&this.scheduler.mayRest(e)&&Yv(this.observed,this.memory)}execute(e){
     e.do==="save-incarnation"?this.incarnation?.save(e.record):e.do==="reply-to-feeder"?this.incarnation?.reply(e.refusal):e.do==="save-record"?this.saveRecord(e.record):
@@ -1895,46 +1895,46 @@ data:
     epochRecord=e),this.changed()})}poll(e){let{needs:n}=this.scheduler,r=this.incarnation?.watchPeers(n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.
     min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.pollAt,this.heartbeats.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(
     e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.
-    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var cu=require("node:fs/promises"),Qt=require("node:path");var Jv=require("node:fs"),qa=require("node:fs/promises"),Sr=require("node:path");var Kv=require("node:net");var Xv={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1,aliases:{}};function zv(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].
+    host.clock.now();e<this.heartbeats.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):this.runOnce(!0)}};var cp=require("node:fs/promises"),Qt=require("node:path");var Jv=require("node:fs"),qa=require("node:fs/promises"),Sr=require("node:path");var Kv=require("node:net");var Xv={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1,aliases:{}};function zv(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].
     entries()){let l=_t(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(_t(d))??
     a);return{aliases:Object.fromEntries([...s].filter(([a,d])=>a!==d)),isFormer:a=>i.has(a),canonical:a=>s.get(_t(a))??a,like:(a,d)=>a!==void 0&&(0,Kv.isIP)(a)===0?
-    o.get(d)??d:d}}function Qv(t,e,n,{canonical:r}=Xv){let s=(0,Sr.join)(t,"sentinel"),{master:o,...i}=si(k((0,Sr.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:T0(o,
-    k(Sc(t)),n,r),...i,hadData:(0,Jv.existsSync)(We(t,"had-data"))}}function T0(t,e,n,r){for(let o of(e??"").split(`
+    o.get(d)??d:d}}function Qv(t,e,n,{canonical:r}=Xv){let s=(0,Sr.join)(t,"sentinel"),{master:o,...i}=si(P((0,Sr.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:Tk(o,
+    P(Sc(t)),n,r),...i,hadData:(0,Jv.existsSync)(We(t,"had-data"))}}function Tk(t,e,n,r){for(let o of(e??"").split(`
     `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function Zv(t){let e=(0,Sr.join)(t,"sentinel");for(let n of await(0,qa.readdir)(
     e))/^sentinel\.conf[-.].+/.test(n)&&await(0,qa.rm)((0,Sr.join)(e,n),{force:!0})}async function ew(t,e,n){await Promise.all([z((0,Sr.join)(t,"sentinel","sentinel\
-    .conf"),e),z(Sc(t),_0(n))])}function _0(t){return t.map((e,n)=>`${n} ${e}
+    .conf"),e),z(Sc(t),_k(n))])}function _k(t){return t.map((e,n)=>`${n} ${e}
     `).join("")}var Ga=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.prepareData=s;this.serverStarted=o}context;redis;sentinel;prepareData;serverStarted;async startServer({
     setAside:e,substitute:n}){let r=this.redis.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,accounts:a,tlsStore:d}=this.context,c=await this.prepareData(
-    n),l=await(0,cu.readFile)((0,Qt.join)(s.configDir,"redis.conf"),"utf8"),u=Do(s.runDir);H(u);let{password:p,userLines:f}=a.serverAuth(Bi(s)),m={port:s.redisPort,
-    socket:(0,Qt.join)(s.runDir,qu)},y=Dp(r.version)??"",g=f.map(A=>jp(A,y)),v=_m({template:fg(l,s.engine,y),loadDirectives:[Qh,...c],busyReplyMs:Iv(o),bind:Wd(s),port:s.
-    serverPort,relay:s.gatewayPort===void 0?void 0:m,dir:(0,Qt.join)(s.dataDir,"redis"),pidFile:u,me:s.tls?On(s):o.me,auth:{password:p,userLines:[...g,Vm(s.passwordsDir)]},
+    n),l=await(0,cp.readFile)((0,Qt.join)(s.configDir,"redis.conf"),"utf8"),p=Do(s.runDir);H(p);let{password:u,userLines:f}=a.serverAuth(Bi(s)),m={port:s.redisPort,
+    socket:(0,Qt.join)(s.runDir,qp)},y=Du(r.version)??"",g=f.map(A=>ju(A,y)),v=_m({template:fg(l,s.engine,y),loadDirectives:[Qh,...c],busyReplyMs:Iv(o),bind:Wd(s),port:s.
+    serverPort,relay:s.gatewayPort===void 0?void 0:m,dir:(0,Qt.join)(s.dataDir,"redis"),pidFile:p,me:s.tls?On(s):o.me,auth:{password:u,userLines:[...g,Vm(s.passwordsDir)]},
     login:oe("replication",i.used),tls:d?.config});B((0,Qt.join)(s.runDir,"redis.conf"),v),this.serverStarted({token:r.token,aside:e===!0,substitute:n}),this.redis.
     order("start",r.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(e){let n=this.sentinel.runningToken;n!==void 0&&
     (e&&this.sentinel.order("again",n),this.sentinel.order("kill",n))}async startSentinel({do:e,...n}){let r=this.sentinel.waitingRun;if(!r)return;let{settings:s,plan:o,
-    passwords:i,accounts:a,tlsStore:d}=this.context,c=(0,Qt.join)(s.dataDir,"sentinel"),l=Nm({template:await(0,cu.readFile)((0,Qt.join)(s.configDir,"sentinel.conf"),
-    "utf8"),bind:Wd(s),port:s.sentinelPort,redisPort:s.redisPort,socket:(0,Qt.join)(s.runDir,Xp),dir:c,masterName:s.masterName,me:o.nearest,servers:o.servers,sentinels:o.
+    passwords:i,accounts:a,tlsStore:d}=this.context,c=(0,Qt.join)(s.dataDir,"sentinel"),l=Nm({template:await(0,cp.readFile)((0,Qt.join)(s.configDir,"sentinel.conf"),
+    "utf8"),bind:Wd(s),port:s.sentinelPort,redisPort:s.redisPort,socket:(0,Qt.join)(s.runDir,Xu),dir:c,masterName:s.masterName,me:o.nearest,servers:o.servers,sentinels:o.
     sentinels,sentinelIds:o.sentinelIds,auth:a.sentinelAuth(),serverLogin:oe("sentinel",i.used),sentinelLogin:oe("sentinel",i.used),tls:d?.config,...n});await ew(s.
-    dataDir,l,o.servers),ag(s.runDir),this.sentinel.order("start",r.token)}};var uu=require("node:path");var tw=require("node:http");var N0=1e3;function nw(t){let e=AbortSignal.timeout(N0);return new Promise(n=>{(0,tw.request)({...t,path:Gu,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    dataDir,l,o.servers),ag(s.runDir),this.sentinel.order("start",r.token)}};var pp=require("node:path");var tw=require("node:http");var Nk=1e3;function nw(t){let e=AbortSignal.timeout(Nk);return new Promise(n=>{(0,tw.request)({...t,path:Gp,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
     error",()=>{}).once("close",n).end()})}function rw(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var sw=require("node:net");var C0=["ECONNREFUSED","ECONNRESET"];function ow(t,e,n){let r=(0,sw.connect)({host:t,port:e});r.setTimeout(jr,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
-    n("done")}),r.once("error",({code:s})=>n(C0.includes(s)?"done":"refused"))}var lu=require("node:fs"),aw=require("node:fs/promises"),dw=require("node:path");var iw=Buffer.alloc(512),L0=["ENOSPC","EDQUOT"],Ya=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await w.open((0,dw.join)(this.dataDir,
-    "disk-probe"),lu.constants.O_WRONLY|lu.constants.O_CREAT,432),await this.file.write(iw,0,iw.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,aw.statfs)(this.
-    dataDir),this.file.sync()]);return e*n<Zc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,L0.includes(e.code)?"refused":
-    "failed"}}};var D0=["CONFIG","SET","appendonly","yes"],Ka=class{constructor(e,n,r,s,o,i,a,d,c,l,u,p){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
-    o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.guard=u;this.withServerFsync=p;this.diskProbe=new Ya(e.settings.dataDir),this.markLink=
-    new Ie(un(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;snapshot;guard;withServerFsync;markLink;diskProbe;writeQueue=Promise.
+    ed"}}var sw=require("node:net");var Ck=["ECONNREFUSED","ECONNRESET"];function ow(t,e,n){let r=(0,sw.connect)({host:t,port:e});r.setTimeout(jr,()=>r.destroy()),r.once("connect",()=>{r.destroy(),
+    n("done")}),r.once("error",({code:s})=>n(Ck.includes(s)?"done":"refused"))}var lp=require("node:fs"),aw=require("node:fs/promises"),dw=require("node:path");var iw=Buffer.alloc(512),Lk=["ENOSPC","EDQUOT"],Ya=class{constructor(e){this.dataDir=e}dataDir;file;async run(){try{this.file??=await w.open((0,dw.join)(this.dataDir,
+    "disk-probe"),lp.constants.O_WRONLY|lp.constants.O_CREAT,432),await this.file.write(iw,0,iw.length,0);let[{bavail:e,bsize:n}]=await Promise.all([(0,aw.statfs)(this.
+    dataDir),this.file.sync()]);return e*n<Zc?"refused":"done"}catch(e){return await this.file?.close().catch(()=>{}),this.file=void 0,Lk.includes(e.code)?"refused":
+    "failed"}}};var Dk=["CONFIG","SET","appendonly","yes"],Ka=class{constructor(e,n,r,s,o,i,a,d,c,l,p,u){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=
+    o;this.results=i;this.roles=a;this.readData=d;this.expire=c;this.snapshot=l;this.guard=p;this.withServerFsync=u;this.diskProbe=new Ya(e.settings.dataDir),this.stampLink=
+    new Ie(pn(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;snapshot;guard;withServerFsync;stampLink;diskProbe;writeQueue=Promise.
     resolve();flushing;unwritten=new Set;execute(e){this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.
     enqueueWrite(e.do,()=>this.engines.startSentinel(e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"kill-script":()=>{this.killScript()},"end\
     -sentinel":e=>this.attempt(e.do,()=>this.engines.killSentinel(e.reason==="read-only")),"set-fact":({fact:e,holds:n})=>this.enqueueWrite(`set-fact ${e}`,()=>this.
-    setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>H((0,uu.join)(this.context.settings.runDir,"promote"))),"release-hook":e=>{this.enqueueWrite("request-sn\
-    apshot",()=>this.snapshot.request(e.whyNoSnapshot)),this.enqueueWrite(e.do,async()=>sn((0,uu.join)(this.context.settings.runDir,"hand-over.done"),""))},"enable-\
-    aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(D0)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-r\
+    setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>H((0,pp.join)(this.context.settings.runDir,"promote"))),"release-hook":e=>{this.enqueueWrite("request-sn\
+    apshot",()=>this.snapshot.request(e.whyNoSnapshot)),this.enqueueWrite(e.do,async()=>sn((0,pp.join)(this.context.settings.runDir,"hand-over.done"),""))},"enable-\
+    aof":e=>this.enqueueWrite(e.do,async()=>this.sendToLocal(Dk)),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-r\
     ole":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),"set-feeder":e=>{this.roles.setFeeder(e,()=>this.mayImport(),n=>this.finish(e.number,n))},"read-positio\
     n":({number:e})=>{this.writeQueue.then(this.readData).then(()=>this.results.set(e,"done"),()=>this.results.set(e,"failed"))},"keep-dump":({file:e,number:n})=>this.
     enqueueWrite("keep-dump",()=>this.keepDump(e,n)),"drop-clients":()=>this.sendToLocal(["CLIENT","KILL","TYPE","normal","SKIPME","yes"]),pause:e=>this.pause(e),probe:({
     machine:e,number:n})=>this.probe(e,n),"probe-disk":({number:e})=>{this.diskProbe.run().then(n=>this.results.set(e,n))},"flush-aof":()=>this.flushAof(),"free-sen\
-    tinels":()=>this.closeBlockedSentinels(),unpause:({number:e})=>this.sendToLocal(["CLIENT","UNPAUSE"],e),mark:e=>{this.withServerFsync(()=>this.mark(e))},"ask-vo\
-    tes":({epoch:e,number:n})=>this.sentinels.requestVotes(e,n),"ask-given-votes":({number:e})=>this.sentinels.readVotes(e),announce:({master:e,epoch:n})=>this.sentinels.
+    tinels":()=>this.closeBlockedSentinels(),unpause:({number:e})=>this.sendToLocal(["CLIENT","UNPAUSE"],e),stamp:e=>{this.withServerFsync(()=>this.stamp(e))},"ask-\
+    votes":({epoch:e,number:n})=>this.sentinels.requestVotes(e,n),"ask-given-votes":({number:e})=>this.sentinels.readVotes(e),announce:({master:e,epoch:n})=>this.sentinels.
     announce(e,n),"set-down-after":({ms:e})=>this.sentinels.setDownAfter(e),"claim-restart":({holds:e})=>this.sentinels.claimRestart(e),"reconnect-sentinel":()=>this.
     sentinels.reconnect()};async startServer(e){if(this.unwritten.size>0)throw new Error(`${[...this.unwritten].join(", ")} cannot be written, so the server was not\
      started`);await this.engines.startServer(e)}async mayImport(){try{return await this.guard.beforeImport(),!0}catch(e){return this.failed("set-feeder",e),!1}}async setFact(e,n){
@@ -1945,22 +1945,22 @@ data:
     this.servers.link(this.context.plan.me)?.request(e).then(s=>this.finish(n,rw(s)))}pause({ms:e,drains:n,number:r}){let{local:s,gatewayPort:o}=this.context.settings,
     i=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():nw({host:s,port:o}).then(i)}finish(e,n){this.expire(this.context.plan.me),this.
     results.set(e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r(e,s.sentinelPort);ow(o,s.sentinelPort,i=>this.results.set(
-    n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo(["CLIENT","LIST","TYPE","normal"]);for(let r of Pf(String(n??
-    "")))e?.request(["CLIENT","KILL","ID",r])}async mark(e){await this.markLink.request(["PING"]),(await Promise.all(qf(e).map(r=>this.markLink.request(r)))).some(r=>r.
-    kind==="error"&&r.message.startsWith("OOM "))&&await this.markLink.request(Gf(e))}enqueueWrite(e,n){this.writeQueue=this.writeQueue.then(n).catch(r=>this.failed(
-    e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(U(`volume: ${e}: ${n.message}`))}};var fu=require("node:fs"),Ja=require("node:path");var cw=require("node:timers/promises"),pu=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    n,i))}async closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me),n=await e?.replyTo(["CLIENT","LIST","TYPE","normal"]);for(let r of kf(String(n??
+    "")))e?.request(["CLIENT","KILL","ID",r])}async stamp(e){await this.stampLink.request(["PING"]),(await Promise.all(qf(e).map(r=>this.stampLink.request(r)))).some(
+    r=>r.kind==="error"&&r.message.startsWith("OOM "))&&await this.stampLink.request(Gf(e))}enqueueWrite(e,n){this.writeQueue=this.writeQueue.then(n).catch(r=>this.
+    failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(U(`volume: ${e}: ${n.message}`))}};var fp=require("node:fs"),Ja=require("node:path");var cw=require("node:timers/promises"),up=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
     this.delayMs=Math.min(2*n,this.maxMs),await(0,cw.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Xa(t,e){let{delayMs:n,maxDelayMs:r=n,
-    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new pu(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
+    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new up(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
     a)throw l;i?.(l,c)}await d.wait(o)}}var Ft=require("node:fs"),za=require("node:path");var Us=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,za.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
-    exec(k(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${Pr(`${this.pathPrefix}.waiting`)} ${Pr(`${this.pathPrefix}\
+    exec(P(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${kr(`${this.pathPrefix}.waiting`)} ${kr(`${this.pathPrefix}\
     .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=lw(`${this.pathPrefix}.waiting`),this.running=lw(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
     r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,Ft.openSync)(`${this.pathPrefix}.orders`,Ft.constants.
     O_RDWR|Ft.constants.O_NONBLOCK);try{(0,Ft.writeSync)(r,`${e} ${n}
     `)}finally{(0,Ft.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.running?"running":"abse\
     nt";this.waiting&&(n=this.prepared===this.waiting.token?"waiting":"absent");let r=n==="running"?(0,za.basename)(this.running):void 0;n===this.process.state&&r===
-    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function lw(t){let[e,n=""]=(k(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}var F0=5e3,uw="start",mu=128,pw=[4,6,7,8,11].map(t=>mu+t),j0=mu+9,Qa=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
+    this.process.run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function lw(t){let[e,n=""]=(P(t)??"").split(`
+    `);return e?{token:e,version:n}:void 0}var Fk=5e3,pw="start",mp=128,uw=[4,6,7,8,11].map(t=>mp+t),jk=mp+9,Qa=class{constructor(e,n,r,s,o=()=>e.changed()){this.context=e;this.facts=n;this.waiting=r;this.
     isServerConnected=s;let{settings:i,clock:a}=e,{runDir:d}=i;this.volume=new Zn(i.dataDir,i.persistent,i.snapshots,e.log),this.redis=new Us(d,"redis",a.now(),c=>this.
     prepareServer(c),o),this.sentinel=new Us(d,"sentinel",a.now(),()=>this.prepareSentinel(),o),this.sentinelState=this.readSentinelState(),this.stateFile=new fo(d),
     this.saved=this.stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Kr};needsFullSync=!1;sentinelState;stateFile;saved;startedHere;recorder;poll(e){
@@ -1972,30 +1972,30 @@ data:
     sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){
     let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.servers.get(n.plan.
     me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===
-    !0&&s.token===o;a&&this.waiting.clear(uw);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
+    !0&&s.token===o;a&&this.waiting.clear(pw);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.memory||d!==r.blameless)&&this.write({...r,memory:e,
     server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.
     message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;H((0,Ja.join)(n.runDir,"hand-over.asked")),this.recorder?.stop.abort(),await this.
-    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...pw,j0].includes(this.redis.lastExit()?.status??
-    0);this.needsFullSync=s&&o||(0,fu.existsSync)(We(n.dataDir,"skipped"));let i=this.exitedEarly();if(i!==void 0){H((0,Ja.join)(n.runDir,"promote")),H(Ve(n.runDir));
-    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(uw,a,"error")}await this.retryUntilSuccess("\
+    recorder?.done,this.recorder=void 0;let s=this.saved.server?.loaded===!0&&!this.saved.memory?.seenAsMaster,o=[...uw,jk].includes(this.redis.lastExit()?.status??
+    0);this.needsFullSync=s&&o||(0,fp.existsSync)(We(n.dataDir,"skipped"));let i=this.exitedEarly();if(i!==void 0){H((0,Ja.join)(n.runDir,"promote")),H(Ve(n.runDir));
+    let a=`the server exited with status ${i} before it was ready. See the log of the redis container`;this.waiting.set(pw,a,"error")}await this.retryUntilSuccess("\
     server",async()=>{await this.volume.ensureWritable();let a=this.failedToLoad(i);a!==void 0&&this.saved.server?.aside&&await this.restoreSetAside();let d=this.saved.
-    blameless?void 0:a,c=d===void 0?this.saved.failure:{status:d},l=Kt(n.dataDir)?.id,{data:u,fingerprint:p}=await this.volume.inspect(e.version,c,l);d!==void 0&&this.
-    write({...this.saved,failure:{status:d,fingerprint:p}}),u.fault!==void 0&&r(S("data-unreadable",{},u.fault)),this.data=u})}exitedEarly(){let e=this.redis.lastExit(),
-    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<mu||pw.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
-    server?.substitute&&(0,fu.existsSync)(Do(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,
+    blameless?void 0:a,c=d===void 0?this.saved.failure:{status:d},l=Kt(n.dataDir)?.id,{data:p,fingerprint:u}=await this.volume.inspect(e.version,c,l);d!==void 0&&this.
+    write({...this.saved,failure:{status:d,fingerprint:u}}),p.fault!==void 0&&r(S("data-unreadable",{},p.fault)),this.data=p})}exitedEarly(){let e=this.redis.lastExit(),
+    {server:n}=this.saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<mp||uw.includes(e.status)?e.status:void 0}failedToLoad(e){if(!this.saved.
+    server?.substitute&&(0,fp.existsSync)(Do(this.context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,
     n=e?.data.there?await this.volume.restoreSetAside():void 0;n!==void 0&&(await this.facts.write("incomplete",!1),this.context.log(S("data-moved-back",{files:n,reason:"\
     server-also-exits-without-them"})));let r={blameless:!0,failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.
     context.settings;await this.retryUntilSuccess("sentinel",async()=>{await _c((0,Ja.join)(e,"sentinel")),await Zv(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
-    await Xa(n,{delayMs:F0,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
+    await Xa(n,{delayMs:Fk,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
     context;return Qv(e.dataDir,e.masterName,n.servers,r)}};var fw=require("node:path");var Za=class{constructor(e,n){this.runDir=e;this.log=n}runDir;log;seen;review(e,n){if(!e.promoteOrdered){this.seen=void 0;return}let r=[...e.agents.keys()];this.
     seen??={at:e.realNow,agents:r};let s=r.find(a=>!this.seen?.agents.includes(a));if(s===void 0&&e.realNow-this.seen.at<Nc||n?.isPreparing||n?.isLeading)return;H((0,fw.join)(
     this.runDir,"promote")),e.promoteOrdered=!1,this.seen=void 0;let i=s===void 0?"No election was possible.":`Server ${s} has returned.`;this.log(S("order-refused",
-    {order:"promote"},i))}};var ed=class{constructor(e,n,r,s,o){this.context=e;this.host=n;let{settings:i,plan:a,clock:d,log:c}=e;this.transport=new No(e);let{servers:l,sentinels:u}=this.transport;
-    this.facts=new Fi(i.dataDir),this.lifecycle=new Qa(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:p,sentinel:f}=this.lifecycle;this.lifecycle.
+    {order:"promote"},i))}};var ed=class{constructor(e,n,r,s,o){this.context=e;this.host=n;let{settings:i,plan:a,clock:d,log:c}=e;this.transport=new No(e);let{servers:l,sentinels:p}=this.transport;
+    this.facts=new Fi(i.dataDir),this.lifecycle=new Qa(e,this.facts,r,()=>this.driver.peers.isLocalConnected,s);let{redis:u,sentinel:f}=this.lifecycle;this.lifecycle.
     poll(d.now());let m=this.lifecycle.loadState(),{data:y,sentinelState:g}=this.lifecycle;this.recordFile=new Ci(i.dataDir);let v={agentId:(0,mw.randomBytes)(8).toString(
-    "hex"),epochRecord:this.recordFile.read(),server:p.process,sentinel:f.process,data:y,sentinelState:g,promoteOrdered:!1},A=new gi(e,ie=>this.executor.enqueueWrite(
+    "hex"),epochRecord:this.recordFile.read(),server:u.process,sentinel:f.process,data:y,sentinelState:g,promoteOrdered:!1},A=new gi(e,ie=>this.executor.enqueueWrite(
     "save-incarnation",ie));this.driver=new Va({host:n,plan:a,transport:this.transport,observed:v,savedMemory:m,incarnation:A});let{peers:b,results:E}=this.driver,M=new xi(
-    e,u,b.sentinels,v.agentId);this.roles=new ii(e,()=>_f(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let K=new Ga(e,p,f,ie=>this.guard.aroundStart(
+    e,p,b.sentinels,v.agentId);this.roles=new ii(e,()=>_f(this.driver.observed)),this.peerNetwork=this.createPeerNetwork();let K=new Ga(e,u,f,ie=>this.guard.aroundStart(
     ie,()=>this.prepareData(ie)),ie=>this.lifecycle.started(ie));this.restartSnapshot=new ci(e,l,this.lifecycle),this.promotionRequest=new Za(i.runDir,c),this.overrideRequest=
     new ni(i,c,()=>this.dropStagedFiles());let I={...e,transport:this.transport,observed:this.driver.observed};this.receivedRecorder=new Si(I);let Oe=new Io(e,l);this.
     guard=new Ti({dataDir:i.dataDir,snapshots:i.snapshots,server:Oe,observed:()=>this.driver.observed,log:c,isChosen:()=>this.driver.memory.member.report?.isPreparing===
@@ -2007,21 +2007,21 @@ data:
     prepareStart(s,e,o);return o&&await this.facts.write("skipped",!1),a}async prepareStop(e,n){if(!this.context.settings.persistent)return;let r=await e.info().catch(
     ()=>{}),s=r!==void 0&&Ch(this.driver.memory.rejections,r);s&&await this.facts.write("skipped",!0),await this.restartSnapshot.request(s?Bc:n),r&&await this.guard.
     refresh()}dropStagedFiles(){let{runDir:e,dataDir:n}=this.context.settings;this.executor.enqueueWrite("drop-staged-files",async()=>{(0,hw.existsSync)(Ve(e))||await ei(
-    n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,endpointOf:s,tlsStore:o}=this.context,i=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new ui(
+    n)})}createPeerNetwork(){let{settings:e,plan:n,passwords:r,endpointOf:s,tlsStore:o}=this.context,i=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new pi(
     {topology:`${e.namespace}/${e.topology}`,port:e.peerPort,tls:o&&{context:()=>o.secureContext,optionsFor:a=>s(i[a],e.peerPort).tls,acceptsPlaintext:e.tls?.transition!==
     void 0},hosts:i.map(a=>s(a,e.peerPort).host),detectsNodeLoss:n.detectNodeLoss,passwords:()=>[r.used,...r.accepted===void 0?[]:[r.accepted]],onReport:a=>this.driver.
-    reportReceived(a),onClosed:a=>this.driver.agentDisconnected(a)})}};var $0=["failover-completed","promotion-announced"],td=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
-    name:e,fields:n}){$0.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
+    reportReceived(a),onClosed:a=>this.driver.agentDisconnected(a)})}};var $k=["failover-completed","promotion-announced"],td=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    name:e,fields:n}){$k.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
-    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var U0=1e4,W0=100,nd=class{constructor(e,n,r){this.context=e;this.whenDecided=r;this.clock=e.clock,this.parts=new ed(e,this,n,()=>this.filesChanged(),()=>this.gateway?.
+    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Uk=1e4,Wk=100,nd=class{constructor(e,n,r){this.context=e;this.whenDecided=r;this.clock=e.clock,this.parts=new ed(e,this,n,()=>this.filesChanged(),()=>this.gateway?.
     fsyncs===!0),this.driver=this.parts.driver,this.tasks=this.parts.tasks}context;whenDecided;clock;counters=new td;tasks;decidedAt=-1/0;electedWith;parts;driver;gateway;rolePasswords;fileCheck=new J(
-    U0);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
+    Uk);stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="ru\
-    nning":Bu(this.observed,this.parts.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}async start(){let{hasServer:e,bind:n,
+    nning":Bp(this.observed,this.parts.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}async start(){let{hasServer:e,bind:n,
     local:r,gatewayPort:s}=this.context.settings;s!==void 0&&(this.gateway=new mo(this.context,{host:r,port:s})),Dd(this.context.settings.runDir,this.observed.epochRecord),
     this.observed.epochRecord&&this.parts.executor.enqueueWrite("open-record",()=>this.parts.recordFile.prepare()),this.parts.dropStagedFiles(),this.parts.peerNetwork.
     start(),this.watchFiles(),this.driver.runOnce(),e&&await this.parts.peerNetwork.listen(Ut(n))}stop(){return this.parts.restartSnapshot.finish().catch(({message:e})=>this.
-    log(S("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(S("polling-files",{},s)),this.fileCheck=new J(W0)};try{(0,Ws.watch)(
+    log(S("snapshot-skipped",{},e)))}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(S("polling-files",{},s)),this.fileCheck=new J(Wk)};try{(0,Ws.watch)(
     e.runDir,{persistent:!1},(s,o)=>{o?.startsWith(Vd)||this.filesChanged()}).on("error",r)}catch(s){r(s)}}filesChanged(){this.fileCheck.makeDue(),this.changed()}changed(){
     this.driver.changed()}defer(e){setImmediate(e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(
     n)&&this.pollFiles(e,n),this.parts.promotionRequest.review(e,this.memory.member.report),e.override=this.parts.overrideRequest.review(e,this.memory.member.report);
@@ -2036,67 +2036,67 @@ data:
     this.parts.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e),e.name==="order-accepted"&&e.fields.order==="replace"&&this.parts.guard.allowReplacement()}decided(){
     let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(
     T(n,e.now-ye)?.role)}this.parts.guard.review(),this.memory.member.report&&this.parts.receivedRecorder.update(this.memory.member.report),this.whenDecided()}pollFiles(e,n){
-    let{runDir:r}=this.context.settings;this.parts.lifecycle.poll(n);let s=(0,Ws.existsSync)((0,hu.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??
-    n:void 0,e.switchover=Pp(r,e.realNow)??e.switchover,e.promoteOrdered=(0,Ws.existsSync)((0,hu.join)(r,"promote")),this.parts.overrideRequest.poll()}};var yw=require("node:events"),gw=require("node:net");var yu=["redis","sentinel","master","replica"],rd={reason:"the topology is receiving data",certain:!0};function Sw(t){let e=t("master");return e?t("replica")?e===rd?"receiving":e.certain?"none":"unsure":"replica":"master"}var B0=5e3,H0=2e3,V0=1024,q0=/^\n{1,64}$/,
+    let{runDir:r}=this.context.settings;this.parts.lifecycle.poll(n);let s=(0,Ws.existsSync)((0,hp.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??
+    n:void 0,e.switchover=ku(r,e.realNow)??e.switchover,e.promoteOrdered=(0,Ws.existsSync)((0,hp.join)(r,"promote")),this.parts.overrideRequest.poll()}};var yw=require("node:events"),gw=require("node:net");var yp=["redis","sentinel","master","replica"],rd={reason:"the topology is receiving data",certain:!0};function Sw(t){let e=t("master");return e?t("replica")?e===rd?"receiving":e.certain?"none":"unsure":"replica":"master"}var Bk=5e3,Hk=2e3,Vk=1024,qk=/^\n{1,64}$/,
     sd=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,gw.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=H0,await(0,yw.once)(r.listen({port:e,host:Ut(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),B0).unref(),
+    s=>this.accept(s));r.maxConnections=Hk,await(0,yw.once)(r.listen({port:e,host:Ut(n)}),"listening"),r.on("error",()=>{}),setInterval(()=>this.send(),Bk).unref(),
     this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.listeners)e.destroy()}send(){
-    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>V0?e.destroy():e.write(`${this.lastSent}
-    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>q0.test(n.toString("latin1"))||e.destroy()),this.listeners.
+    if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>Vk?e.destroy():e.write(`${this.lastSent}
+    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>qk.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var Aw=require("node:crypto"),ad=require("node:fs"),dd=require("node:path");var vw=require("node:net");async function ww(t,e){let{servers:n,sentinels:r,serverPort:s,masterName:o}=t,i=26379,a=vr(t),d=bt.load(t.passwordsDir,{}),c=d&&oe("agent",d.used),l=(m,...y)=>Pe(
-    {...m,tls:a},y,2500,Te),u=async(m,y)=>gu(m,y,await l({host:m,port:y},"PING")),p=async m=>{let y={host:m,port:i,...c},g=await l(y,"SENTINEL","GET-MASTER-ADDR-BY-\
-    NAME",o),v=g.kind==="reply"?Yn(g.reply):void 0;return v?{...gu(m,i,await l(v,"PING")),master:Nr(v)}:gu(m,i,g)},f=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all(
-    [...n.map(m=>u(m,s)),...t.gatewayPort===void 0?[]:n.map(m=>u(m,ao)),...r.map(p),...e.map(m=>m.split(":")).map(([m,y])=>u(`${m}${f}`,Number(y)))])}async function bw(t){
-    let e=vr(t),n=s=>Pe({host:s,port:t.sentinelPort,tls:e},["PING"],2500,Te);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="deni\
-    ed").length}function gu(t,e,n){let r=(0,vw.isIP)(t)===0?t.replace(/\..*/,""):t,s=n.kind==="busy"&&n.message.startsWith("MASTERDOWN"),o=n.kind==="reply"||n.kind===
+    `)}};var Aw=require("node:crypto"),ad=require("node:fs"),dd=require("node:path");var vw=require("node:net");async function ww(t,e){let{servers:n,sentinels:r,serverPort:s,masterName:o}=t,i=26379,a=vr(t),d=bt.load(t.passwordsDir,{}),c=d&&oe("agent",d.used),l=(m,...y)=>ke(
+    {...m,tls:a},y,2500,Te),p=async(m,y)=>gp(m,y,await l({host:m,port:y},"PING")),u=async m=>{let y={host:m,port:i,...c},g=await l(y,"SENTINEL","GET-MASTER-ADDR-BY-\
+    NAME",o),v=g.kind==="reply"?Yn(g.reply):void 0;return v?{...gp(m,i,await l(v,"PING")),master:Nr(v)}:gp(m,i,g)},f=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all(
+    [...n.map(m=>p(m,s)),...t.gatewayPort===void 0?[]:n.map(m=>p(m,ao)),...r.map(u),...e.map(m=>m.split(":")).map(([m,y])=>p(`${m}${f}`,Number(y)))])}async function bw(t){
+    let e=vr(t),n=s=>ke({host:s,port:t.sentinelPort,tls:e},["PING"],2500,Te);return(await Promise.all(t.sentinels.map(n))).filter(({kind:s})=>s==="reply"||s==="deni\
+    ed").length}function gp(t,e,n){let r=(0,vw.isIP)(t)===0?t.replace(/\..*/,""):t,s=n.kind==="busy"&&n.message.startsWith("MASTERDOWN"),o=n.kind==="reply"||n.kind===
     "denied"||s;return{service:r,port:e,problem:o?void 0:he(n)}}function vr(t){if(!t.tls||!nt(t))return;let{value:e,fault:n}=fr(t.tls.dir,dr(t,t.tls));if(!e)throw new Error(
-    `tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}function id({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Rw(t,e,n){if(!e)return(l,u)=>({host:l,port:u});let r=$i(t,n),s=e.resolver(
-    On(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=nt(t)?s:i,{local:d,serverPort:c}=t;return(l,u)=>l!==d?a(l,u):{host:d,port:(u===
-    c?o.redis:o.sentinel).plain}}var Ew="cli-password.",Y0=6e4;function xw(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
-    redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??Xd,s=K0(t,e,r);for(let{path:a,modifiedAt:d}of Ow(
-    t.runDir,new RegExp(`^${Ew}`)))Date.now()-d>Y0&&H(a);let o=(0,dd.join)(t.runDir,`${Ew}${(0,Aw.randomUUID)()}`);sn(o,`${s??""}
-    `);let i=[...X0(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function K0(t,e,n){let r=e==="redis"?"server":"sentinel",s=sf(t,r);
-    if(!s.includes(n))throw new Error(`User '${n}' cannot log in. Use one of: ${s.join(", ")}.`);if(ln(n))return pe(Zd(t),n);let o=Wt(t).find(({name:d,parts:c})=>d===
+    `tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}function id({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Rw(t,e,n){if(!e)return(l,p)=>({host:l,port:p});let r=$i(t,n),s=e.resolver(
+    On(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,p)=>({host:r.get(l)??l,port:p}),a=nt(t)?s:i,{local:d,serverPort:c}=t;return(l,p)=>l!==d?a(l,p):{host:d,port:(p===
+    c?o.redis:o.sentinel).plain}}var Ew="cli-password.",Yk=6e4;function xw(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??Xd,s=Kk(t,e,r);for(let{path:a,modifiedAt:d}of Ow(
+    t.runDir,new RegExp(`^${Ew}`)))Date.now()-d>Yk&&H(a);let o=(0,dd.join)(t.runDir,`${Ew}${(0,Aw.randomUUID)()}`);sn(o,`${s??""}
+    `);let i=[...Xk(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function Kk(t,e,n){let r=e==="redis"?"server":"sentinel",s=sf(t,r);
+    if(!s.includes(n))throw new Error(`User '${n}' cannot log in. Use one of: ${s.join(", ")}.`);if(ln(n))return ue(Zd(t),n);let o=Wt(t).find(({name:d,parts:c})=>d===
     n&&c.includes(r));if(!o)return;let{value:i,fault:a}=Re(o.file);if(i===void 0)throw new Error(`The password of user '${n}' is not available: ${a}.`);return i}function cd(t,e,n){
-    let r=e==="redis"?t.serverPort:t.sentinelPort,s=oe(n,Zd(t));return{host:t.local,port:r,tls:vr(t),...s}}function X0(t,e){let n=e==="redis"&&t.gatewayPort!==void 0,
+    let r=e==="redis"?t.serverPort:t.sentinelPort,s=oe(n,Zd(t));return{host:t.local,port:r,tls:vr(t),...s}}function Xk(t,e){let n=e==="redis"&&t.gatewayPort!==void 0,
     r=id(t,e)?.plain??(e==="redis"?t.serverPort:t.sentinelPort),s=["-h",t.local,"-p",String(n?ao:r)];if(!t.tls||t.tls.transition)return s;let[o]=Ow(t.runDir,/^tls\.[0-9a-f]+$/).
     sort((d,c)=>c.modifiedAt-d.modifiedAt);if(!o)throw new Error("The pod has no valid certificate yet. Run status to see why.");let i=d=>(0,dd.join)(o.path,re[d]),
     a=["--tls","--sni",On(t),"--cacert",i("ca"),"--cert",i("cert"),"--key",i("key")];return[...s,...a]}function Ow(t,e){return(0,ad.readdirSync)(t).filter(n=>e.test(
-    n)).map(n=>(0,dd.join)(t,n)).map(n=>({path:n,modifiedAt:(0,ad.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??0}))}var ud=require("node:os"),wu=require("node:timers/promises");var Mw=8e3,z0=128,_w=/^(agent|sentinel|gateway)-|^diagnose$/;async function Nw(t,e){(0,ud.setPriority)(ud.constants.priority.PRIORITY_LOW);let n=["default",Hp,...Wt(
-    t).map(({name:i})=>i)],r=async i=>{let a=async()=>Iw(i,"server",n,await Gy(t)),[d,c]=await Promise.all([J0(i,t),a()]);return e===0||d.after.role!=="slave"?{server:d,
+    n)).map(n=>(0,dd.join)(t,n)).map(n=>({path:n,modifiedAt:(0,ad.statSync)(n,{throwIfNoEntry:!1})?.mtimeMs??0}))}var pd=require("node:os"),wp=require("node:timers/promises");var Mw=8e3,zk=128,_w=/^(agent|sentinel|gateway)-|^diagnose$/;async function Nw(t,e){(0,pd.setPriority)(pd.constants.priority.PRIORITY_LOW);let n=["default",Hu,...Wt(
+    t).map(({name:i})=>i)],r=async i=>{let a=async()=>Iw(i,"server",n,await Gy(t)),[d,c]=await Promise.all([Jk(i,t),a()]);return e===0||d.after.role!=="slave"?{server:d,
     denials:c}:nI(i,new Map(Object.entries(d.after)),e).then(l=>({server:d,denials:c,scan:l}),({message:l})=>({server:d,denials:c,problem:l}))},[s,o]=await Promise.
-    all([t.hasServer?kw(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?kw(t,"sentinel",i=>Iw(i,"Sentinel",n)).catch(()=>[]):
-    []]);return{...s,denials:[...s.denials,...o]}}async function kw(t,e,n){let r={...cd(t,e,"diagnostics"),connectTimeoutMs:Mw},s=Bt.open(r,{limits:Te,setup:[["CLIE\
+    all([t.hasServer?Pw(t,"redis",r).catch(({message:i})=>({problem:i,denials:[]})):{denials:[]},t.hasSentinel?Pw(t,"sentinel",i=>Iw(i,"Sentinel",n)).catch(()=>[]):
+    []]);return{...s,denials:[...s.denials,...o]}}async function Pw(t,e,n){let r={...cd(t,e,"diagnostics"),connectTimeoutMs:Mw},s=Bt.open(r,{limits:Te,setup:[["CLIE\
     NT","SETNAME","diagnose"]]});try{return await n(async(...o)=>{let i=await s.send(o,Mw);if(i.kind!=="reply")throw new Error(he(i));return i.reply})}finally{s.close()}}
-    async function J0(t,e){let n=await Pw(t);await(0,wu.setTimeout)(3e3);let[r,s,o,i]=await Promise.all([Pw(t),t("SLOWLOG","GET",String(z0)),t("LATENCY","LATEST"),t(
-    "CLIENT","LIST")]),a=se(r,"server_time_usec",0)/1e6,d=([,,,,l,u])=>!_w.test(u)&&!l.endsWith(`:${r.get("master_port")}`),c=lt(String(i)).filter(({field:l})=>!/[SM]/.
-    test(l("flags")));return{before:Object.fromEntries(n),after:Object.fromEntries(r),slowLog:await Z0(t,s.filter(d),a),latency:o.map(([l,u,p])=>({event:l,ageSeconds:a-
-    u,ms:p})),hosts:await ra(c,e),readers:vu(c.map(Of).filter(({bytes:l})=>l>0))}}async function Pw(t){let e=Q(String(await t("INFO","all","debug")));return new Map(
-    [...e].filter(([n])=>!n.startsWith("errorstat_")||Q0.test(n)))}var Q0=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
-    async function Z0(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
-    l,u]=a,p=r(a),f=Number(o[s.indexOf(p)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),g=m!==void 0&&typeof y=="number"?{name:ld(m),bytes:y}:
-    void 0;return{command:p,key:g,ms:c/1e3,ageSeconds:n-d,host:lc(u)}});return Promise.all(i)}async function Iw(t,e,n,r=[]){return(await t("ACL","LOG","32")).flatMap(
+    async function Jk(t,e){let n=await kw(t);await(0,wp.setTimeout)(3e3);let[r,s,o,i]=await Promise.all([kw(t),t("SLOWLOG","GET",String(zk)),t("LATENCY","LATEST"),t(
+    "CLIENT","LIST")]),a=se(r,"server_time_usec",0)/1e6,d=([,,,,l,p])=>!_w.test(p)&&!l.endsWith(`:${r.get("master_port")}`),c=lt(String(i)).filter(({field:l})=>!/[SM]/.
+    test(l("flags")));return{before:Object.fromEntries(n),after:Object.fromEntries(r),slowLog:await Zk(t,s.filter(d),a),latency:o.map(([l,p,u])=>({event:l,ageSeconds:a-
+    p,ms:u})),hosts:await ra(c,e),readers:vp(c.map(Of).filter(({bytes:l})=>l>0))}}async function kw(t){let e=Q(String(await t("INFO","all","debug")));return new Map(
+    [...e].filter(([n])=>!n.startsWith("errorstat_")||Qk.test(n)))}var Qk=/^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
+    async function Zk(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
+    l,p]=a,u=r(a),f=Number(o[s.indexOf(u)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),g=m!==void 0&&typeof y=="number"?{name:ld(m),bytes:y}:
+    void 0;return{command:u,key:g,ms:c/1e3,ageSeconds:n-d,host:lc(p)}});return Promise.all(i)}async function Iw(t,e,n,r=[]){return(await t("ACL","LOG","32")).flatMap(
     s=>{let o=f=>String(s.find((m,y)=>y%2===1&&s[y-1]===f)??""),[i]=lt(o("client-info")),a=o("username"),d=/^(agent|replica):/.test(a)||So.some(f=>f===a);if(!i||d||
-    o("object")===vo||_w.test(i.field("name")))return[];let c=o("reason")==="auth",l=Number(o("age-seconds")),u=f=>Math.abs(f.ageSeconds-l),[p]=r.filter(f=>f.user===
-    (c?void 0:a)).sort((f,m)=>u(f)-u(m));return{process:e,object:c?void 0:ld(o("object")),reason:o("reason"),user:!c||n.includes(a)?a:void 0,host:To(i)&&p?p.host:i.
-    host,count:Number(o("count")),ageSeconds:l}})}var eI=200,Cw=5,tI=1e3,Tw=120;async function nI(t,e,n){let r=[...yo(e)].map(([a,d])=>({db:a,keys:d})),s=new Su,o=performance.
+    o("object")===vo||_w.test(i.field("name")))return[];let c=o("reason")==="auth",l=Number(o("age-seconds")),p=f=>Math.abs(f.ageSeconds-l),[u]=r.filter(f=>f.user===
+    (c?void 0:a)).sort((f,m)=>p(f)-p(m));return{process:e,object:c?void 0:ld(o("object")),reason:o("reason"),user:!c||n.includes(a)?a:void 0,host:To(i)&&u?u.host:i.
+    host,count:Number(o("count")),ageSeconds:l}})}var eI=200,Cw=5,tI=1e3,Tw=120;async function nI(t,e,n){let r=[...yo(e)].map(([a,d])=>({db:a,keys:d})),s=new Sp,o=performance.
     now()+n,i=!0;for(let[a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));
-    let l="0";do{let u=performance.now(),[p,f]=await t("SCAN",l,"COUNT",String(eI)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,g]of f.entries())
-    s.add(d,g,m[y]);l=p,await(0,wu.setTimeout)(performance.now()-u)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:Yd(e),isComplete:i}}function ld(t){
-    return t.length>Tw?`${t.slice(0,Tw)}\u2026`:t}function rI(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Su=class{largest=[];patterns=new Map;add(e,n,r){
+    let l="0";do{let p=performance.now(),[u,f]=await t("SCAN",l,"COUNT",String(eI)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,g]of f.entries())
+    s.add(d,g,m[y]);l=u,await(0,wp.setTimeout)(performance.now()-p)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:Yd(e),isComplete:i}}function ld(t){
+    return t.length>Tw?`${t.slice(0,Tw)}\u2026`:t}function rI(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Sp=class{largest=[];patterns=new Map;add(e,n,r){
     if(typeof r!="number")return;let s=rI(n),o=this.patterns.size<tI||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(
-    o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[Cw-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==ld(n));this.largest=vu([...d,{db:e,name:ld(
+    o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[Cw-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==ld(n));this.largest=vp([...d,{db:e,name:ld(
     n),bytes:r}])}get result(){let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,
-    patterns:vu(e)}}};function vu(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,Cw)}var Rb=require("node:path");var jt=require("node:path");var pd="temp-count.aof",Lw="appendonly.aof.2.incr.aof",sI=`redis.log(redis.LOG_WARNING, '${$h} ' .. redis.call('INFO', 'keyspace'))`,oI=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
+    patterns:vp(e)}}};function vp(t){return t.sort((e,n)=>n.bytes-e.bytes).slice(0,Cw)}var Rb=require("node:path");var jt=require("node:path");var ud="temp-count.aof",Lw="appendonly.aof.2.incr.aof",sI=`redis.log(redis.LOG_WARNING, '${$h} ' .. redis.call('INFO', 'keyspace'))`,oI=/^(databases|loadmodule|proto-max-bulk-len) .*$/gm;
     async function Fw({dataDir:t,runDir:e},n,r){let s=(0,jt.join)(t,"redis"),o=[...n.match(oI)??[],`port 0
     unixsocket "${(0,jt.join)(e,"count.sock")}"`,`dir "${s}"
     save ""
     appendonly yes
-    appenddirname ${pd}
-    `];return await Vt((0,jt.join)(s,pd),async i=>{await r.write(i);let a=[bn,Lw];await z((0,jt.join)(i,Lw),Dw("EVAL",sI,"0")+Dw("SHUTDOWN","NOSAVE","NOW","FORCE")),
+    appenddirname ${ud}
+    `];return await Vt((0,jt.join)(s,ud),async i=>{await r.write(i);let a=[bn,Lw];await z((0,jt.join)(i,Lw),Dw("EVAL",sI,"0")+Dw("SHUTDOWN","NOSAVE","NOW","FORCE")),
     await z((0,jt.join)(i,ge),qn({base:wn,increments:a})),await z((0,jt.join)(i,"redis.conf"),o.join(`
-    `))}),(0,jt.join)(s,pd,"redis.conf")}function jw(t){return w.rm((0,jt.join)(t,"redis",pd),{recursive:!0,force:!0})}function Dw(...t){return`*${t.length}\r
+    `))}),(0,jt.join)(s,ud,"redis.conf")}function jw(t){return w.rm((0,jt.join)(t,"redis",ud),{recursive:!0,force:!0})}function Dw(...t){return`*${t.length}\r
     ${t.map(e=>`$${e.length}\r
     ${e}\r
     `).join("")}`}var $w=require("node:path");var iI=/^format-(\d+)$/;async function fd(t){let e=await w.readdir(t).catch(r=>{if(r.code==="ENOENT"||r.code==="ENOTDIR")return[];throw r}),n=Math.max(...e.map(
@@ -2108,33 +2108,32 @@ data:
     let[e,n]=[br[t-256],Rr[t-256]];br[t]=e>>>8^br[n&255],Rr[t]=(n>>>8|e<<24)^Rr[n&255]}function Ww(t,e){return t[e]|t[e+1]<<8|t[e+2]<<16|t[e+3]<<24}function Bw(t,e,n){
     return t[1792|e&255]^t[1536|e>>>8&255]^t[1280|e>>>16&255]^t[1024|e>>>24]^t[768|n&255]^t[512|n>>>8&255]^t[256|n>>>16&255]^t[n>>>24]}function Hw(t,e=Buffer.alloc(
     8)){let n=e.readInt32LE(0),r=e.readInt32LE(4);for(let o of t){let i=0;for(;i+Bs<=o.length;i+=Bs){let a=n^Ww(o,i),d=r^Ww(o,i+4);n=Bw(Rr,a,d),r=Bw(br,a,d)}for(;i<
-    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^Rr[a],r=r>>>8^br[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var lI=6,uI=255;function*Vw(t){let e=lI;for(;e<t.length&&t[e]!==uI;){let{value:n,size:r}=pI(t,e);yield n,e+=r+fI(r)}}function pI(t,e){let n=t[e],r=(o,i)=>({value:t.
+    o.length;i++){let a=(n^o[i])&255;n=(n>>>8|r<<24)^Rr[a],r=r>>>8^br[a]}}let s=Buffer.allocUnsafe(8);return s.writeUInt32LE(n>>>0,0),s.writeUInt32LE(r>>>0,4),s}var lI=6,pI=255;function*Vw(t){let e=lI;for(;e<t.length&&t[e]!==pI;){let{value:n,size:r}=uI(t,e);yield n,e+=r+fI(r)}}function uI(t,e){let n=t[e],r=(o,i)=>({value:t.
     subarray(e+o,e+o+i),size:o+i}),s=(o,i)=>({value:Buffer.from(String(i)),size:o});if(n<128)return s(1,n);if(n<192)return r(1,n&63);if(n<224){let o=(n&31)<<8|t[e+1];
     return s(2,o>=4096?o-8192:o)}if(n<240)return r(2,(n&15)<<8|t[e+1]);if(n===240)return r(5,t.readUInt32LE(e+1));if(n===241)return s(3,t.readInt16LE(e+1));if(n===242)
     return s(4,t.readIntLE(e+1,3));if(n===243)return s(5,t.readInt32LE(e+1));if(n===244)return s(9,t.readBigInt64LE(e+1));throw new G(`invalid listpack element pref\
-    ix ${n}`)}function fI(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var bu="vectorset",Gw="Delete or convert the key, or use the source's engine.",qw="Load the module on the target. In a topology, add it to 'modules'.";function mI(t){
+    ix ${n}`)}function fI(t){return t<=127?1:t<16383?2:t<2097151?3:t<268435455?4:5}var bp="vectorset",Gw="Delete or convert the key, or use the source's engine.",qw="Load the module on the target. In a topology, add it to 'modules'.";function mI(t){
     return JSON.stringify(t.toString("utf8",0,200))}function hI(t,e,n,r=Gw){return new Yr(`${t.name} cannot hold the key ${mI(e)}: it ${n}. ${r}`,e)}function Yw(t,e,n){
-    if(!(t.modules.filter(s=>s===bu==(e===bu)).length>0))throw n?hI(t,n,`has the module type ${e}`,e===bu?Gw:qw):new Yr(`${t.name} cannot load global module data (s\
+    if(!(t.modules.filter(s=>s===bp==(e===bp)).length>0))throw n?hI(t,n,`has the module type ${e}`,e===bp?Gw:qw):new Yr(`${t.name} cannot load global module data (s\
     uch as search indexes) of type ${e}. ${qw}`)}function*yI(t,e){let n=yield*t.byte();switch(n){case ne.database:return{database:yield*t.length()};case ne.expiresMs:return{expiresAt:yield*t.time()};case ne.expires:
     return{expiresAt:1e3*(yield*t.take(4)).readInt32LE()};case ne.idle:return{idle:yield*t.length()};case ne.frequency:return{frequency:yield*t.byte()};case ne.function:
     return{library:yield*t.string()};case ne.sizes:return yield*$t(t,2),{};case ne.slotInfo:return yield*$t(t,3),{};case ne.aux:return yield*t.skipString(),yield*t.
-    skipString(),{};case ne.moduleData:{let r=yield*zw(t);return e&&Yw(e,r),yield*Jw(t),{}}default:throw new Xn(`opcode ${n}`)}}var Xw=16,Ru=8,gI=new Set([O.string,
+    skipString(),{};case ne.moduleData:{let r=yield*zw(t);return e&&Yw(e,r),yield*Jw(t),{}}default:throw new Xn(`opcode ${n}`)}}var Xw=16,Rp=8,gI=new Set([O.string,
     O.hashZipmap,O.listZiplist,O.setIntset,O.sortedSetZiplist,O.hashZiplist,O.hashListpack,O.sortedSetListpack,O.setListpack]);function*SI(t,e){if(gI.has(e))return yield*t.
-    skipString();if(Lf.includes(e))return yield*wI(t,e,(n,r)=>r);switch(e){case O.list:case O.set:case O.listQuicklist:return yield*Eu(t,yield*t.length());case O.hash:
-    return yield*Eu(t,2*(yield*t.length()));case O.sortedSetAsText:return yield*Zt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case O.
+    skipString();if(Lf.includes(e))return yield*wI(t,e,(n,r)=>r);switch(e){case O.list:case O.set:case O.listQuicklist:return yield*Ep(t,yield*t.length());case O.hash:
+    return yield*Ep(t,2*(yield*t.length()));case O.sortedSetAsText:return yield*Zt(t,function*(){yield*t.skipString();let n=yield*t.byte();n<253&&(yield*t.skip(n))});case O.
     sortedSet:return yield*Zt(t,function*(){yield*t.skipString(),yield*t.skip(8)});case O.listQuicklist2:return yield*Zt(t,function*(){yield*t.length(),yield*t.skipString()});default:
-    throw new Xn(`value type ${e}`)}}function*Zt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*$t(t,e){for(let n=e;n>0;n--)yield*t.length()}function*Eu(t,e){
+    throw new Xn(`value type ${e}`)}}function*Zt(t,e){for(let n=yield*t.length();n>0;n--)yield*e()}function*$t(t,e){for(let n=e;n>0;n--)yield*t.length()}function*Ep(t,e){
     for(let n=e;n>0;n--)t.skipStringNow()===void 0&&(yield*t.skipString())}var vI="ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";function*zw(t){
     let e=(yield*t.bigLength())>>10n;return Array.from({length:9},(n,r)=>vI[Number(e>>BigInt(48-6*r)&63n)]).join("")}function*Jw(t){for(let e=yield*t.length();e!==0;e=
     yield*t.length())if(e===1||e===2)yield*t.length();else if(e===3)yield*t.skip(4);else if(e===4)yield*t.skip(8);else if(e===5)yield*t.skipString();else throw new G(
-    `invalid tag ${e} in a module's data`)}function*wI(t,e,n){yield*Eu(t,2*(yield*t.length())),yield*$t(t,3),e>=O.stream2&&(yield*n(O.stream2,$t(t,5))),yield*Zt(t,()=>bI(
+    `invalid tag ${e} in a module's data`)}function*wI(t,e,n){yield*Ep(t,2*(yield*t.length())),yield*$t(t,3),e>=O.stream2&&(yield*n(O.stream2,$t(t,5))),yield*Zt(t,()=>bI(
     t,e,n)),e>=O.stream4&&(yield*n(O.stream4,RI(t)))}function*bI(t,e,n){yield*t.skipString(),yield*$t(t,2),e>=O.stream2&&(yield*n(O.stream2,$t(t,1))),yield*Zt(t,function*(){
-    yield*t.skip(Xw+Ru),yield*t.length()}),yield*Zt(t,function*(){yield*t.skipString(),yield*t.skip(Ru),e>=O.stream3&&(yield*n(O.stream3,t.skip(Ru))),yield*Kw(t)}),
+    yield*t.skip(Xw+Rp),yield*t.length()}),yield*Zt(t,function*(){yield*t.skipString(),yield*t.skip(Rp),e>=O.stream3&&(yield*n(O.stream3,t.skip(Rp))),yield*Kw(t)}),
     e>=O.stream5&&(yield*n(O.stream5,Kw(t)))}function*Kw(t){let e=yield*t.length();return yield*t.skip(Xw*e),e>0}function*RI(t){yield*$t(t,2),yield*Zt(t,function*(){
     yield*t.skipString(),yield*Zt(t,function*(){yield*t.skipString(),yield*$t(t,2)})}),yield*$t(t,2)}var EI=[O.valkeyHashWithTtls,O.hashWithTtls,O.hashListpackWithTtls];
     function*AI(t,e,n){let r=e===O.valkeyHashWithTtls?0:yield*t.time();if(e===O.hashListpackWithTtls)return xI(yield*t.string(),n);let s=yield*t.length();n.count?.(
     s);for(let o=s;o>0;o--){let i=e===O.hashWithTtls?yield*t.length():0,a=t.stringNow()??(yield*t.string()),d=t.stringNow()??(yield*t.string());if(e===O.hashWithTtls)
-    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function xI(t,e){let n=[...Vw(t)];if(n.length%3!==0)throw new G("a hash has\
 immutable: true
 ---
 apiVersion: v1
@@ -2151,114 +2150,115 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-agent-932740ce
+  name: secure-agent-949808e8
 data:
-  agent.cjs.part3: |2
-     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var Au=class extends Qr{*skipString(){yield*(yield*this.
-    peek())===OI?this.string():super.skipString()}},OI=195;async function Qw(t,e){let n=new Au,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){xc(yield*n.take(qr));
-    let a=0;for(let c=yield*n.peek();c!==ne.end;c=yield*n.peek())c>=ne.lowest?a+=yield*MI(n,c):(yield*kI(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
+  agent.cjs.part3: |
+    n.field(a,d,i>0?r+i-1:void 0);else{let c=yield*t.time();n.field(a,d,c>=0?c:void 0)}}}function xI(t,e){let n=[...Vw(t)];if(n.length%3!==0)throw new G("a hash has\
+     an incomplete field");e.count?.(n.length/3);for(let r=0;r<n.length;r+=3)e.field(n[r],n[r+1],Number(n[r+2])||void 0)}var Ap=class extends Qr{*skipString(){yield*(yield*this.
+    peek())===OI?this.string():super.skipString()}},OI=195;async function Qw(t,e){let n=new Ap,r={end:0,keys:0,announcedKeys:0},s=r;function*o(){xc(yield*n.take(qr));
+    let a=0;for(let c=yield*n.peek();c!==ne.end;c=yield*n.peek())c>=ne.lowest?a+=yield*MI(n,c):(yield*PI(n),s=r,r={end:n.position,keys:r.keys+1,announcedKeys:a});let d=e-
     n.position-1;if(d>Be)throw new G("the end marker is not at the end");r={...r,isWholeDump:d===Be}}let i=o();try{for await(let a of t)if(n.feed(Buffer.from(a)),i.
     next().done)break;return r}catch(a){if(!(a instanceof G||a instanceof Xn))throw a;return s}}function*MI(t,e){if(e!==ne.sizes)return yield*yI(t),0;yield*t.skip(1);
-    let n=yield*t.length();return yield*t.length(),n}function*kI(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===O.module?(yield*zw(t),yield*Jw(t)):
+    let n=yield*t.length();return yield*t.length(),n}function*PI(t){let e=t.position,n=yield*t.byte();if(yield*t.skipString(),n===O.module?(yield*zw(t),yield*Jw(t)):
     EI.includes(n)?yield*AI(t,n,{field:()=>{}}):yield*SI(t,n),t.position-e===3)throw new G("the dump is filled with zeros")}async function Zw(t,e,n){let r=n.map(i=>({end:i,sharedBytes:Math.max(0,i.bytes-qo),bytes:0,isExact:!1})),s=({epoch:i,offset:a,bytes:d})=>{for(let c of r){let l=i-
-    c.end.epoch||a-c.end.offset;if(l<0)continue;let u=Math.max(0,d-qo),p=l===0||c.end.hasGap?Math.min(u,c.sharedBytes):0;c.sharedBytes-=p,c.bytes+=u-p,c.isExact||=l===
-    0}},o=new zn(e,s);for(let i of t)i.path?await o.scan(i.path,i):o.skip(i.end-i.start);return s(o.position),r.map(({bytes:i,isExact:a})=>({bytes:i,isExact:a}))}async function xu(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,markedWritesEnd:d}=await Ce(t,"",e),c=await II(r),l=_I(t.path,s,n||e===void 0),u=[...i===
-    void 0?[]:[`Damage: ${i}.`],...c.report,...l.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The files do not \
-    show how up to date they are."],p=qn({base:wn,increments:[bn]});return{report:u,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(l.unreadableBytes??
+    c.end.epoch||a-c.end.offset;if(l<0)continue;let p=Math.max(0,d-qo),u=l===0||c.end.hasGap?Math.min(p,c.sharedBytes):0;c.sharedBytes-=u,c.bytes+=p-u,c.isExact||=l===
+    0}},o=new zn(e,s);for(let i of t)i.path?await o.scan(i.path,i):o.skip(i.end-i.start);return s(o.position),r.map(({bytes:i,isExact:a})=>({bytes:i,isExact:a}))}async function xp(t,e,n){let{base:r,increments:s,position:o,fault:i,isIdle:a,stampedWritesEnd:d}=await Ce(t,"",e),c=await II(r),l=_I(t.path,s,n||e===void 0),p=[
+    ...i===void 0?[]:[`Damage: ${i}.`],...c.report,...l.report,o.epoch>0?`The files end at epoch ${o.epoch}, offset ${o.offset}, plus ${o.bytes} bytes.`:"The files \
+    do not show how up to date they are."],u=qn({base:wn,increments:[bn]});return{report:p,unreadableBytes:c.unreadableBytes===void 0?void 0:c.unreadableBytes+(l.unreadableBytes??
     0),hasAllCommands:l.unreadableBytes===0&&!s.some(({isAltered:f})=>f),idleFrom:a?d:void 0,isDamaged:i!==void 0||!c.isIntact,writesAfter:f=>Zw(l.parts,e,f),async write(f){
-    await z((0,In.join)(f,wn),eb(c)),await z((0,In.join)(f,bn),eb(l)),await z((0,In.join)(f,ge),p)}}}async function*eb({pieces:t}){for(let e of t)yield*Buffer.isBuffer(
+    await z((0,In.join)(f,wn),eb(c)),await z((0,In.join)(f,bn),eb(l)),await z((0,In.join)(f,ge),u)}}}async function*eb({pieces:t}){for(let e of t)yield*Buffer.isBuffer(
     e)?[e]:dt(e.path,e)}async function II(t){if(t===void 0)return{pieces:vc(),report:["MISSING: the base file, with every key from before the last rewrite."]};let e=(0,In.basename)(
     t),{size:n}=await w.stat(t);if(await TI(t,n))return{pieces:[{path:t,start:0,end:n}],report:[`${e}: intact.`],isIntact:!0,unreadableBytes:0};let r=dt(t,{start:0,
     end:await Oo(t)}),{end:s,keys:o,announcedKeys:i,isWholeDump:a}=await Qw(r,n);if(o===0)return{pieces:vc(),report:[`${e}: MISSING: all keys.`]};let d=Buffer.concat(
     [Buffer.of(ne.end),Buffer.alloc(Be)]),c=a?`all ${o} keys are readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`:`${o} keys \
     are readable. MISSING: ${i-o} keys, and all databases after byte ${s}.`,l=Math.max(n-s-d.length,Math.round((i-o)*(s/o+25)),0);return{pieces:[{path:t,start:0,end:s},
     d],report:[`${e}: ${c}`],unreadableBytes:l}}async function TI(t,e){let n=new md(Buffer.alloc(Be));for await(let r of dt(t,{start:0,end:e}))n.add(r);try{return n.
-    check(),!0}catch(r){if(r instanceof G)return!1;throw r}}function _I(t,e,n){let r=[],s=[],o=[],i=!1,a=0;for(let{name:d,size:c,readable:l,hasGap:u,isAltered:p,lostBytes:f,
+    check(),!0}catch(r){if(r instanceof G)return!1;throw r}}function _I(t,e,n){let r=[],s=[],o=[],i=!1,a=0;for(let{name:d,size:c,readable:l,hasGap:p,isAltered:u,lostBytes:f,
     end:m}of e){let y=(0,In.join)(t,d),g=n?l.slice(0,1):l,v=i?[]:g.filter(E=>E.start<E.end);for(let E of v)r.push(...E.start>0?[Vf]:[],{path:y,...E});let A=Math.max(
     c,m+f),b=[{end:0},...v].map((E,M)=>({start:E.end,end:v[M]?.start??A})).filter(E=>E.start<E.end&&E.end-E.start!==Vo.length);s.push(...[...b,...v.map(E=>({path:y,
     ...E}))].sort((E,M)=>E.start-M.start)),a+=b.reduce((E,M)=>E+M.end-M.start,0);for(let E of b)o.push(`${d}: MISSING: the writes in bytes ${E.start} to ${E.end} of\
-     ${A}.`);p&&!u?o.push(`${d}: ALTERED: the checksum does not match, so at least one write is wrong.`):b.length===0&&o.push(`${d}: intact.`),i||=n&&b.length>0}return{
-    pieces:r,parts:s,report:o,unreadableBytes:a}}var NI=1.5,Hs=100,CI=3e3;async function Ye(t){let{known:e,memory:n,...r}=pr(await wr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
+     ${A}.`);u&&!p?o.push(`${d}: ALTERED: the checksum does not match, so at least one write is wrong.`):b.length===0&&o.push(`${d}: intact.`),i||=n&&b.length>0}return{
+    pieces:r,parts:s,report:o,unreadableBytes:a}}var NI=1.5,Hs=100,CI=3e3;async function Ye(t){let{known:e,memory:n,...r}=ur(await wr(t));if(!e||!r.incarnation)throw new Error("The agent has not inspected its \
     volume yet. See its log.");let{phase:s}=r.incarnation;return{...r,known:e,own:n?.member.report,peers:Object.values(e.agents).map(({report:o})=>o),info:e.server.
     state==="running"?e.servers[e.plan.me]?.info:void 0,isWritable:s!=="receiving"&&s!=="promoting"}}async function nb(t,e){let n=await Ye(t),r=({info:s})=>s?.linkUp&&
     s.offset<e;for(let s=0;r(n)&&s<CI;s+=Hs)await(0,tb.setTimeout)(Hs),n=await Ye(t);return n}async function gd(t,e,n){let{known:r,own:s,peers:o,isWritable:i}=e,a=LI(
-    t,e),d=a?await DI(t,a):await FI(t,e,n),c=d?.epoch?{...d,lineage:r.epochRecord?.term.lineage}:void 0,l=(0,yd.join)(t.dataDir,"redis"),u=(await or(l)).map(async({
-    name:f})=>({name:f,bytes:await vs(l,[f])})),p=s?.term.isWritable?"master":"head";return{state:ri(JSON.stringify([c,i,o.map(({ordinal:f})=>f)])),server:s?.isLeading?
-    p:r.server.state==="running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:c,kept:await Promise.all(u)}}function LI({
+    t,e),d=a?await DI(t,a):await FI(t,e,n),c=d?.epoch?{...d,lineage:r.epochRecord?.term.lineage}:void 0,l=(0,yd.join)(t.dataDir,"redis"),p=(await or(l)).map(async({
+    name:f})=>({name:f,bytes:await vs(l,[f])})),u=s?.term.isWritable?"master":"head";return{state:ri(JSON.stringify([c,i,o.map(({ordinal:f})=>f)])),server:s?.isLeading?
+    u:r.server.state==="running"?"running":"stopped",isWritable:i,epoch:s?.term.epoch??0,servers:r.plan.servers.length,data:c,kept:await Promise.all(p)}}function LI({
     ordinal:t},{known:e,own:n,info:r}){let{epochRecord:s,server:o}=e;if(!s||!r||r.loading||o.run===void 0)return;let{epoch:i=0,stream:a,file:d}=n?.position??an(s,t,
     {run:o.run,info:r})??{};if(!(!a||r.streamOffset===void 0&&!s.term.isWritable))return{epoch:i,stream:a,isLive:!0,mark:d?.epoch===i?d:void 0,keys:r.keys,findings:[]}}
     async function DI({dataDir:t},e){let n=await ns(t,await le(t)).catch(()=>{});return{...e,sourceMark:n}}async function FI(t,{known:{epochRecord:e},own:n,info:r},s){
-    let o=await sb(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await jI(t.dataDir,a),u={file:c,received:l,isOutdated:!1,
-    isSynced:!1},p=e?Je(e,t.ordinal,u).received:l,f=d.isDamaged||!i.there||n?.position?.isUnreadable,m=r&&!r.loading&&!r.hasStoppedAof&&!f,y=Math.max(1,e?.term.isWritable?
-    e.term.epoch:0),g=a.format==="snapshot"?i.position.offset:0,v=i.repair==="shortened"&&i.fault===void 0;return{epoch:p?.epoch??c?.epoch??y,stream:p&&{id:p.id,offset:p.
-    offset,since:p.since,bounds:p.bounds},sourceMark:p&&await ns(t.dataDir,a),mark:p?void 0:c??(g>0?{offset:g,bytes:0}:void 0),idleFrom:d.idleFrom,incarnation:Kt(t.
+    let o=await sb(t,s);if(!o)return;let{data:i,source:a,plan:d}=o,c=i.position.epoch>0?i.position:void 0,l=await jI(t.dataDir,a),p={file:c,received:l,isOutdated:!1,
+    isSynced:!1},u=e?Je(e,t.ordinal,p).received:l,f=d.isDamaged||!i.there||n?.position?.isUnreadable,m=r&&!r.loading&&!r.hasStoppedAof&&!f,y=Math.max(1,e?.term.isWritable?
+    e.term.epoch:0),g=a.format==="snapshot"?i.position.offset:0,v=i.repair==="shortened"&&i.fault===void 0;return{epoch:u?.epoch??c?.epoch??y,stream:u&&{id:u.id,offset:u.
+    offset,since:u.since,bounds:u.bounds},sourceMark:u&&await ns(t.dataDir,a),mark:u?void 0:c??(g>0?{offset:g,bytes:0}:void 0),idleFrom:d.idleFrom,incarnation:Kt(t.
     dataDir)?.id,forcedIn:e?.term.forcedIn,keys:m?r.keys:void 0,lastWrite:i.repair?void 0:await $I(a),damage:f?"inside":i.repair&&"end",unreadableBytes:d.unreadableBytes,
     hasAllCommands:d.hasAllCommands,findings:[...v?["MISSING: the writes at the end of a file."]:[],...rb(d)]}}async function jI(t,e){if(!vn(t))return;let n=await Ce(
     e,""),r=n.increments.map(s=>s.hasGap?{...s,end:s.size}:s);return zo(t,{...n,increments:r})}function rb({report:t}){return t.filter(e=>/^Damage|MISSING|ALTERED/.
     test(e))}async function sb({dataDir:t,persistent:e,snapshots:n},{stopsAtDamage:r}){let s=new Zn(t,e,n),o=Kt(t)?.id,{data:i}=await s.read("",void 0,o),a=i.there?
-    await le(t):s.damagedSource();return a&&{data:i,source:a,plan:await xu(a,ob(t),r)}}function ob(t){let e=Kt(t);return Jo(e)??e?.id}async function Er(t,e){let{dataDir:n}=t;
-    if(e.copy!==void 0)return xu(await um(n,e.copy),ob(n),e.stopsAtDamage);let r=await sb(t,e);if(!r)throw new Error("This server has no data files.");return r.plan}
+    await le(t):s.damagedSource();return a&&{data:i,source:a,plan:await xp(a,ob(t),r)}}function ob(t){let e=Kt(t);return Jo(e)??e?.id}async function Er(t,e){let{dataDir:n}=t;
+    if(e.copy!==void 0)return xp(await pm(n,e.copy),ob(n),e.stopsAtDamage);let r=await sb(t,e);if(!r)throw new Error("This server has no data files.");return r.plan}
     async function $I({format:t,path:e}){let n=t==="snapshot"?void 0:(await Rt(e)).increments.at(-1);return(await(0,hd.stat)((0,yd.join)(e,n??""))).mtime.toISOString()}
     async function ib(t,e){let n=await Er(t,e),r=await(0,hd.readFile)((0,yd.join)(t.configDir,"redis.conf"),"utf8"),s=await Fw(t,r,n),{known:o,info:i,workload:a}=await Ye(
     t);if(o.server.state==="running"&&(!i||i.loading||i.syncing))throw new Error("The server is loading its data.");let d=t.memory-NI*(a?.usedMemory??t.memory);return{
-    command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:rb(n)}}var vd=require("node:fs"),lb=require("node:path"),Mu=require("node:timers/promises");var db=require("node:timers/promises");var UI=1e4;async function Sd(t,...e){let n=await Pe(t,e,UI);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${he(n)}`)}
-    async function Vs(t){return Np(String(await Sd(t,"INFO")))}var Q5=64*1024;var r3=2**20;var ab=100,WI=6e4;async function cb(t){let e=await Vs(t);await Xa(()=>Sd(t,"BGSAVE"),{delayMs:ab,timeoutMs:WI});let n=await Vs(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Vs(
-    t))await(0,db.setTimeout)(ab);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var ub=3e4,Ou="another recovery is running on this server.";function xe(t){return new Error(`Nothing was done, because ${t}`)}async function pb(t,e,n){let r=await Ye(
+    command:[`${t.engine}-server`,s],memoryLimit:i?.keys?Math.max(0,d):void 0,findings:rb(n)}}var vd=require("node:fs"),lb=require("node:path"),Mp=require("node:timers/promises");var db=require("node:timers/promises");var UI=1e4;async function Sd(t,...e){let n=await ke(t,e,UI);if(n.kind==="reply")return n.reply;throw new Error(`${e[0]} failed on ${t.host}:${t.port}: ${he(n)}`)}
+    async function Vs(t){return Nu(String(await Sd(t,"INFO")))}var Q5=64*1024;var r3=2**20;var ab=100,WI=6e4;async function cb(t){let e=await Vs(t);await Xa(()=>Sd(t,"BGSAVE"),{delayMs:ab,timeoutMs:WI});let n=await Vs(t);for(;n.get("rdb_bgsave_in_progress")==="1";n=await Vs(
+    t))await(0,db.setTimeout)(ab);return n.get("rdb_last_bgsave_status")==="ok"&&n.get("run_id")===e.get("run_id")}var pb=3e4,Op="another recovery is running on this server.";function xe(t){return new Error(`Nothing was done, because ${t}`)}async function ub(t,e,n){let r=await Ye(
     t),{own:s,known:o,isWritable:i,isCandidate:a}=r,{state:d,data:c}=await gd(t,r,n);if(d!==e)throw xe("the data or the set of running pods has changed. Run the com\
     mand again.");if(i&&!a&&(HI(r)||o.server.state!=="waiting"))throw xe("this server is not waiting for a master. Run 'cdkrs status'.");let l=!c&&s&&ss(s,qs(r).slice(
-    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let u=c?.damage==="inside"?await Er(t,n):void 0;return mb(t,r,u,!c)}async function fb(t,e){if(!t.persistent)
+    1),!0);if(l)throw new Error(`Nothing was done. ${l}`);let p=c?.damage==="inside"?await Er(t,n):void 0;return mb(t,r,p,!c)}async function fb(t,e){if(!t.persistent)
     throw xe("a topology without persistence cannot keep its current data.");let n=await Ye(t),r=await Er(t,e);if(t.snapshots&&n.info?.keys&&!await cb(cd(t,"redis",
     "agent")))throw xe("the server could not save its current data. Free space on its volume.");return mb(t,n,r,!1)}async function mb(t,e,n,r){let{runDir:s,dataDir:o}=t,
-    i=()=>(0,vd.existsSync)(Ve(s));if(i())throw xe(Ou);e.own?.server==="recovering"?await ku(t):await yb(t,e);let a=Math.max(0,...qs(e).map(({term:c})=>c.epoch));await(n?
+    i=()=>(0,vd.existsSync)(Ve(s));if(i())throw xe(Op);e.own?.server==="recovering"?await Pp(t):await yb(t,e);let a=Math.max(0,...qs(e).map(({term:c})=>c.epoch));await(n?
     BI(t,n,a):ei(o));let d={epoch:a,agents:e.peers.map(({ordinal:c})=>c),replicationId:e.info?.replicationId};if(!Im(s,{...d,unixMs:Date.now(),acceptsEmpty:r,loadsCopy:n!==
-    void 0}))throw xe(Ou);if(e.isWritable)return a;if(await bb(t,({own:c})=>c?.hasOverride||!i()),!i())throw xe("the data or the set of running pods has changed. Ru\
+    void 0}))throw xe(Op);if(e.isWritable)return a;if(await bb(t,({own:c})=>c?.hasOverride||!i()),!i())throw xe("the data or the set of running pods has changed. Ru\
     n the command again.");return a}function BI(t,e,n){return Em(t.dataDir,async r=>{if(await e.write(r),hb(await Ye(t),n)!==void 0)throw xe("a master was elected i\
-    n the meantime. Run the command again.");if((0,vd.existsSync)(Ve(t.runDir)))throw xe(Ou)})}function hb(t,e){return qs(t).map(({term:r})=>r).find(r=>r.isWritable&&
+    n the meantime. Run the command again.");if((0,vd.existsSync)(Ve(t.runDir)))throw xe(Op)})}function hb(t,e){return qs(t).map(({term:r})=>r).find(r=>r.isWritable&&
     r.epoch>e&&r.master!==void 0)?.master}function HI(t){return qs(t).some(({isLeading:e,term:n})=>e&&n.isWritable)}function qs({own:t,peers:e}){return t?[t,...e.filter(
     n=>wt(n,t.term.lineage))]:[]}async function yb(t,{known:{plan:e},peers:n,isWritable:r}){let[s,o,i]=r?[await bw(t),e.sentinels.length,"Sentinels"]:[n.length+1,e.
     servers.length,"agents"];if(!(s>o/2))throw xe(`only ${s} of ${o} ${i} reply, and a promotion needs a majority. Start the other pods, if necessary with empty vol\
-    umes.`)}async function gb(t){(await Ye(t)).incarnation?.phase==="receiving"&&H(Ve(t.runDir))}async function Sb(t,e,n){let r=performance.now()+(n?0:ub);for(let s=!0;s;await(0,Mu.setTimeout)(
+    umes.`)}async function gb(t){(await Ye(t)).incarnation?.phase==="receiving"&&H(Ve(t.runDir))}async function Sb(t,e,n){let r=performance.now()+(n?0:pb);for(let s=!0;s;await(0,Mp.setTimeout)(
     Hs)){s=(0,vd.existsSync)(Ve(t.runDir))||performance.now()<r;let o=await Ye(t),i=hb(o,e);if(i!==void 0)return{master:i,data:i===t.ordinal?o.electedWith:void 0}}throw new Error(
     "No master was elected, and no request is pending. See the agent's log, and run 'cdkrs recover'.")}async function vb(t,e){let n=await Ye(t),{phase:r,attached:s,
     load:o}=n.incarnation??{},i=qs(n).some(a=>a!==n.own&&(a.isLeading||a.isPreparing));if(r!=="receiving"||i)throw xe("the topology is changing its head or its phas\
     e. Run the command again.");if(s)throw xe("a mover, a bridge or a restore Job is still attached. Use 'cdkrs cutover' or 'cdkrs promote', or stop that pod and wa\
     it 30 s.");if(o&&o.state!=="complete"&&!e){let a=o.problem===void 0?"":` (${o.problem})`;throw xe(`the copy of ${o.source} is incomplete${a}. Add --incomplete t\
-    o use the partial data.`)}await yb(t,n),await wb(t,({incarnation:a})=>a?.phase!=="receiving")}async function ku(t){let e=({own:n})=>n?.server!=="recovering";if(e(
+    o use the partial data.`)}await yb(t,n),await wb(t,({incarnation:a})=>a?.phase!=="receiving")}async function Pp(t){let e=({own:n})=>n?.server!=="recovering";if(e(
     await Ye(t)))throw xe("this pod is not waiting for the other agents' reports.");await wb(t,e)}async function wb(t,e){let n=(0,lb.join)(t.runDir,"promote");B(n,""),
-    await bb(t,e).finally(()=>H(n))}async function bb(t,e){let n=performance.now()+ub;for(;!e(await Ye(t));){if(performance.now()>n)throw xe("the agent has not acce\
-    pted the request. See its log.");await(0,Mu.setTimeout)(Hs)}}async function Eb(t,e){let[n="",r]=e.filter(a=>!a.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>gd(t,await nb(t,Number(
-    r??0)),s),"count-writes":async()=>(await Er(t,s)).writesAfter(JSON.parse(`${r}`)),"prepare-count":()=>ib(t,{...s,copy:r}),"end-count":()=>jw(t.dataDir),choose:()=>pb(
+    await bb(t,e).finally(()=>H(n))}async function bb(t,e){let n=performance.now()+pb;for(;!e(await Ye(t));){if(performance.now()>n)throw xe("the agent has not acce\
+    pted the request. See its log.");await(0,Mp.setTimeout)(Hs)}}async function Eb(t,e){let[n="",r]=e.filter(a=>!a.startsWith("--")),s={stopsAtDamage:e.includes("--stop-at-damage")},o={describe:async()=>gd(t,await nb(t,Number(
+    r??0)),s),"count-writes":async()=>(await Er(t,s)).writesAfter(JSON.parse(`${r}`)),"prepare-count":()=>ib(t,{...s,copy:r}),"end-count":()=>jw(t.dataDir),choose:()=>ub(
     t,`${r}`,s),restore:()=>fb(t,{...s,copy:`${r}`}),withdraw:()=>gb(t),result:()=>Sb(t,Number(r),e.includes("--chosen")),"end-import":()=>vb(t,e.includes("--incomp\
-    lete")),admit:()=>ku(t),delete:()=>VI(t,`${r}`)};if(!Object.hasOwn(o,n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);let[i]=Tt({unmet:{
+    lete")),admit:()=>Pp(t),delete:()=>VI(t,`${r}`)};if(!Object.hasOwn(o,n))throw new Error(`recover has no step '${n}'. Run 'cdkrs recover' instead.`);let[i]=Tt({unmet:{
     newerFormat:await fd(t.dataDir)}});if(i)throw new Error(`${i.message} Apply the newer release first.`);return await o[n]?.()??{}}async function VI({dataDir:t},e){
-    if(!(await or((0,Rb.join)(t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await Ot(t,e)}var xb=require("node:crypto"),Ob=require("node:path"),Mb=require("node:timers/promises");async function kb(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,xb.randomUUID)(),
-    o=(0,Ob.join)(t.runDir,uo);if(!po(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
-    now();for(;performance.now()-i<4e4;){await(0,Mb.setTimeout)(250);let d=(await wr(t).then(pr,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
-    now()-i>5e3&&k(o)?.includes(s))return H(o),{id:s,outcome:"refused",reason:"the agent did not read the request in time"}}throw new Error(`The agent reported no r\
-    esult within ${4e4/1e3} s. It may have been restarted.`)}var Tb=require("node:path"),_b=require("node:timers/promises");var Iu=require("node:fs"),Pu=require("node:path"),wd=require("node:util");var Tu="revoked-password",Tn=class{constructor(e,n){this.passwordsDir=e;this.listed=n;this.path=(0,Pu.join)(e,"user-passwords"),this.stored=JSON.parse(k(this.path)??
+    if(!(await or((0,Rb.join)(t,"redis"))).some(r=>r.name===e))throw new Error(`There is no kept copy named '${e}'.`);await Ot(t,e)}var xb=require("node:crypto"),Ob=require("node:path"),Mb=require("node:timers/promises");async function Pb(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[n=0,r]=e.map(Number),s=(0,xb.randomUUID)(),
+    o=(0,Ob.join)(t.runDir,po);if(!uo(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.
+    now();for(;performance.now()-i<4e4;){await(0,Mb.setTimeout)(250);let d=(await wr(t).then(ur,()=>{}))?.switchovers?.find(c=>c.id===s);if(d)return d;if(performance.
+    now()-i>5e3&&P(o)?.includes(s))return H(o),{id:s,outcome:"refused",reason:"the agent did not read the request in time"}}throw new Error(`The agent reported no r\
+    esult within ${4e4/1e3} s. It may have been restarted.`)}var Tb=require("node:path"),_b=require("node:timers/promises");var Ip=require("node:fs"),kp=require("node:path"),wd=require("node:util");var Tp="revoked-password",Tn=class{constructor(e,n){this.passwordsDir=e;this.listed=n;this.path=(0,kp.join)(e,"user-passwords"),this.stored=JSON.parse(P(this.path)??
     "null")??{users:[],ended:[]}}passwordsDir;listed;path;stored;get users(){return this.listed()}get ended(){return this.stored.ended}find(e,n){return this.users.find(
-    r=>r.name===n&&r.parts.includes(e))}hashesOf(e){return Gs(this.stored.users.find(n=>n.id===e))}refresh(){let e=(0,Pu.join)(this.passwordsDir,Tu),n=(0,Iu.existsSync)(
-    e)?k(e):void 0,r=this.users.map(i=>{let{id:a,name:d,parts:c}=i,l=this.stored.users.find(v=>v.id===a),{declared:u=l?.declared??[],fault:p}=Pb(i,l?.declared),[f]=l?.
-    declared??[],m=f===u[0]?l?.replaced:f,y=m!==void 0&&m!==n&&!u.includes(m),g={id:a,name:d,parts:c,declared:u,...y&&{replaced:m}};return{user:i,fault:p,hashes:g,changed:!(0,wd.isDeepStrictEqual)(
+    r=>r.name===n&&r.parts.includes(e))}hashesOf(e){return Gs(this.stored.users.find(n=>n.id===e))}refresh(){let e=(0,kp.join)(this.passwordsDir,Tp),n=(0,Ip.existsSync)(
+    e)?P(e):void 0,r=this.users.map(i=>{let{id:a,name:d,parts:c}=i,l=this.stored.users.find(v=>v.id===a),{declared:p=l?.declared??[],fault:u}=kb(i,l?.declared),[f]=l?.
+    declared??[],m=f===p[0]?l?.replaced:f,y=m!==void 0&&m!==n&&!p.includes(m),g={id:a,name:d,parts:c,declared:p,...y&&{replaced:m}};return{user:i,fault:u,hashes:g,changed:!(0,wd.isDeepStrictEqual)(
     Gs(g),Gs(l))}}),s=r.map(({hashes:i})=>i),o=this.stored.users.flatMap(i=>{let a=Gs(s.find(({id:c})=>c===i.id));return Gs(i).filter(c=>!a.includes(c)).flatMap(c=>i.
     parts.map(l=>({name:i.name,hash:c,part:l})))});return this.store({users:s,ended:[...this.ended,...o]}),n!==void 0&&H(e),r.map(({user:i,changed:a,fault:d})=>({user:i,
     changed:a,fault:d}))}closed(e){this.store({...this.stored,ended:this.ended.filter(n=>!e.includes(n))})}store(e){(0,wd.isDeepStrictEqual)(e,this.stored)||(B(this.
-    path,JSON.stringify(e)),this.stored=e)}};function Gs(t){return[...t?.declared??[],...t?.replaced===void 0?[]:[t.replaced]]}function Pb(t,e){let n=_u(t);return n.
-    declared===void 0||(0,wd.isDeepStrictEqual)(n.declared,e)?n:Pb(t,n.declared)}function _u({file:t,hasRotationKeys:e}){let{value:n,missing:r,fault:s}=Re(t);if(n===
-    void 0)return{fault:r?"its key is not in the Secret":s};let o=e?Object.values(Up(t)).filter(Iu.existsSync):[];return{declared:[...new Set([n,...o.flatMap(i=>Re(
-    i).value??[])])].map(je)}}var GI=15e3,Ib=200;async function Nu(t,e){let{internalPasswordFile:n,passwordsDir:r}=t,s=Re(n);if(s.value===void 0)throw new Error(`A new pod could not use ${n}\
-    : ${s.fault}.`);let o=je(e),i=Wt(t),a=await YI(t,i,e),d=bt.load(r,{}),c=new Tn(r,()=>i),l=i.flatMap(p=>_u(p).declared??c.hashesOf(p.id).slice(0,1)),u=i.map(({id:p})=>c.
-    hashesOf(p)).filter(p=>p.includes(o));return{acceptedFor:a,successors:u.flatMap(([p=o])=>p===o?[]:p),isCurrent:l.includes(o)||s.value===e||d?.used===e,isRotating:d?.
-    accepted!==void 0||i.some(({id:p})=>c.hashesOf(p).length>1),mayHaveConnections:u.length>0||c.ended.some(p=>p.hash===o)}}async function Nb(t,e){let{passwordsDir:n}=t,
-    r=je(e),s=Wt(t);for(let o=0;o<GI;o+=Ib){let i=new Tn(n,()=>s);if(s.some(({id:d})=>i.hashesOf(d).includes(r)))B((0,Tb.join)(n,Tu),r);else if(!i.ended.some(d=>d.hash===
-    r))return Nu(t,e);await(0,_b.setTimeout)(Ib)}throw new Error("The agent has not revoked the password yet.")}async function YI(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
-    serverPort:i,sentinelPort:a}=t,d=vr(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let u=async(f,m)=>{let y=await Pe({host:r,port:l,tls:d},[vo,f,m],2500,Te);
+    path,JSON.stringify(e)),this.stored=e)}};function Gs(t){return[...t?.declared??[],...t?.replaced===void 0?[]:[t.replaced]]}function kb(t,e){let n=_p(t);return n.
+    declared===void 0||(0,wd.isDeepStrictEqual)(n.declared,e)?n:kb(t,n.declared)}function _p({file:t,hasRotationKeys:e}){let{value:n,missing:r,fault:s}=Re(t);if(n===
+    void 0)return{fault:r?"its key is not in the Secret":s};let o=e?Object.values(Uu(t)).filter(Ip.existsSync):[];return{declared:[...new Set([n,...o.flatMap(i=>Re(
+    i).value??[])])].map(je)}}var GI=15e3,Ib=200;async function Np(t,e){let{internalPasswordFile:n,passwordsDir:r}=t,s=Re(n);if(s.value===void 0)throw new Error(`A new pod could not use ${n}\
+    : ${s.fault}.`);let o=je(e),i=Wt(t),a=await YI(t,i,e),d=bt.load(r,{}),c=new Tn(r,()=>i),l=i.flatMap(u=>_p(u).declared??c.hashesOf(u.id).slice(0,1)),p=i.map(({id:u})=>c.
+    hashesOf(u)).filter(u=>u.includes(o));return{acceptedFor:a,successors:p.flatMap(([u=o])=>u===o?[]:u),isCurrent:l.includes(o)||s.value===e||d?.used===e,isRotating:d?.
+    accepted!==void 0||i.some(({id:u})=>c.hashesOf(u).length>1),mayHaveConnections:p.length>0||c.ended.some(u=>u.hash===o)}}async function Nb(t,e){let{passwordsDir:n}=t,
+    r=je(e),s=Wt(t);for(let o=0;o<GI;o+=Ib){let i=new Tn(n,()=>s);if(s.some(({id:d})=>i.hashesOf(d).includes(r)))B((0,Tb.join)(n,Tp),r);else if(!i.ended.some(d=>d.hash===
+    r))return Np(t,e);await(0,_b.setTimeout)(Ib)}throw new Error("The agent has not revoked the password yet.")}async function YI(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
+    serverPort:i,sentinelPort:a}=t,d=vr(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let p=async(f,m)=>{let y=await ke({host:r,port:l,tls:d},[vo,f,m],2500,Te);
     if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${he(
-    y)}.`)},p=l===a?"sentinel":"server";for(let{name:f,parts:m}of e)m.includes(p)&&await u(f,n)&&c.add(f);await u("agent",pe(n,"agent"))&&c.add("agent")}return[...c]}var bd=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
+    y)}.`)},u=l===a?"sentinel":"server";for(let{name:f,parts:m}of e)m.includes(u)&&await p(f,n)&&c.add(f);await p("agent",ue(n,"agent"))&&c.add("agent")}return[...c]}var bd=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
     this.real())-this.stalledMs}realNow(){return this.real()}wallClockOffset(){let e=this.real(),n=Date.now()-e;return this.real()-e<50?n:void 0}expect(e){this.due=
     e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),
-    e}};function Cb(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...gp(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>ri(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var Cu=require("node:timers/promises");function Lb(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
+    e}};function Cb(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...gu(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>ri(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var Cp=require("node:timers/promises");function Lb(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
     `)}}var KI=32,XI=Lb("agent",process.stderr);function De(t){XI({event:t.name,...t.fields,message:Tf(t)})}var Rd=class{constructor(e,n=De){this.now=e;this.emit=n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="\
     waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<
     Da)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.size>KI&&i!==void 0&&this.loggedAt.delete(i),this.emit(S(r,{},
@@ -2267,13 +2267,13 @@ data:
     fication'. With standbyOf, copy it from the other site";async function Fb(t,e,n){for(;;){t.refresh();let r=e.users.filter(({id:s,name:o})=>o==="default"&&e.hashesOf(
     s).length===0).map(({file:s})=>Re(s)).find(({value:s})=>s===void 0);if(!r)return;await $b(r,zI,n)}}async function jb(t,e){for(;;){let n=Re(t.internalPasswordFile),
     r=bt.load(t.passwordsDir,n);if(r)return r;await $b(n,JI,e)}}function $b({missing:t,fault:e},n,r){return t?r.set("agent",n):r.set("agent",`password: ${e}`,"error"),
-    (0,Cu.setTimeout)(Db)}async function Ub(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=fr(n.dir,dr(t,n));if(o)return t.exporter!==
+    (0,Cp.setTimeout)(Db)}async function Ub(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=fr(n.dir,dr(t,n));if(o)return t.exporter!==
     void 0&&nt(t)&&!Rg(o,s)&&De(U(`certificate: it does not include ${s}, so this pod's exporter cannot connect to the server`)),new Ui({tls:n,runDir:r,local:s},o);
-    e.set("agent",`tls: ${i}`,a?"waiting":"error"),await(0,Cu.setTimeout)(Db)}}var Xb=require("node:timers/promises");function F(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ke(t,e,n){return{...F(t,e,n),type:"counter"}}function Lu(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
+    e.set("agent",`tls: ${i}`,a?"waiting":"error"),await(0,Cp.setTimeout)(Db)}}var Xb=require("node:timers/promises");function F(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ke(t,e,n){return{...F(t,e,n),type:"counter"}}function Lp(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
     ([a,d,c=""])=>`${t}${r}${c}${QI(a)} ${d}`)]).join(`
     `)}
     `}function en(t){return t?1:0}function QI(t){let e=Object.entries(t).map(([n,r])=>`${n}="${ZI(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function ZI(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function Wb(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=D(e,i-ye);return Lu("redis_sentinel_agent_",[Hb(),Vb(o),...o.workload?
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}function Wb(t){let{observed:e,memory:n,counters:r,clock:s,facts:o,now:i}=t,{certificate:a}=o,d=D(e,i-ye);return Lp("redis_sentinel_agent_",[Hb(),Vb(o),...o.workload?
     tT(o.workload):[],...e.plan.hasServer?nT(t):[],...eT(e.incarnation?.record),F("sentinels_reachable","Number of Sentinels that have reported a master in the last\
      five seconds.",d.answered),F("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",d.master===void 0?0:d.votes),
     F("config_epoch","The newest configuration epoch that any Sentinel reports.",Math.max(0,d.epoch)),...qb(sT(t)),F("last_switchover_seconds","How long writes were\
@@ -2284,7 +2284,7 @@ data:
     d. This time does not count towards timeouts.",s.stalledMs/1e3),F("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/1e3),Ke(
     "decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([c,l])=>[{decision:c},l])),F("certificate_expires_timest\
     amp_seconds","Unix time at which the certificate in use expires.",a&&Date.parse(a.expires)/1e3),F("resident_memory_bytes","Resident memory of the agent.",process.
-    memoryUsage.rss())])}function Bb(t,e,n){return Lu("redis_sentinel_agent_",[Hb(),Vb(t),...qb([...e].map(Gb(n)))])}function Hb(){return F("build_info","Always 1. \
+    memoryUsage.rss())])}function Bb(t,e,n){return Lp("redis_sentinel_agent_",[Hb(),Vb(t),...qb([...e].map(Gb(n)))])}function Hb(){return F("build_info","Always 1. \
     The label holds the Node.js version of the agent.",[[{node:process.version},1]])}function eT(t){return[F("phase","1 for the topology's current phase (such as ac\
     tive), otherwise 0. Read from this pod's volume.",fi.map(e=>[{phase:e},en(t?.phase===e)])),F("load_failed","Whether importing the topology's data has failed.",en(
     t?.phase==="receiving"&&t.load?.state==="failed"))]}function Vb(t){let e=new Map(Tt(t).map(({type:n,reason:r})=>[n,r]));return F("condition","Whether the condit\
@@ -2309,7 +2309,7 @@ data:
     is waiting, with the reason as a label.",t.map(([e])=>[e,1])),F("waiting_seconds","How long a component of this pod has been waiting. A change of reason does no\
     t reset it.",t)]}function sT({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(Gb(n))}function Gb(t){return([e,{reason:n,
     since:r}])=>[{process:e,reason:n},Math.max(0,t-r)/1e3]}function Ed(t){return t===void 0?void 0:t/1e3}function Yb(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return oT(t,e);if(t==="sentinel")return tn(cT(e,r));let o=tn(aT(e,r));
-    return o?{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"}:t==="redis"?tn(dT(e,n)):t==="master"?lT(e,n,r):uT(e,n,r)}function oT(t,e){let{plan:n,servers:r}=e;
+    return o?{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"}:t==="redis"?tn(dT(e,n)):t==="master"?lT(e,n,r):pT(e,n,r)}function oT(t,e){let{plan:n,servers:r}=e;
     if(t==="sentinel"||t==="replica"&&iT(e))return;if(t!=="redis")return rd;let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:tn(`the server does n\
     ot reply (${s})`)}function iT(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.writer?.syncedAt===void 0||e!=="answered"||!n?
     !1:!n.loading&&(Uo(n)||ft(t))}function aT({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
@@ -2323,75 +2323,75 @@ data:
     switchover.stopping)return Ar("the server is stopping");if(e.member.isDeposed)return Ar("another master is being elected");let s=D(t,n-ye),o=_(r.sentinels.length);
     if(s.answered<o)return tn(`${s.answered} of ${r.sentinels.length} Sentinels reply, and ${o} are required`);if(s.master===void 0)return tn("the Sentinels report \
     two masters");if(s.master!==r.me)return Ar(`the Sentinels report ${s.master} as master`);if(!(s.votes>=o))return tn(`only ${s.votes} of ${r.sentinels.length} Se\
-    ntinels report this server as master`)}function uT(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return Ar("the server is the master");
+    ntinels report this server as master`)}function pT(t,e,n){let{plan:r}=t,s=t.servers.get(r.me)?.info;if(s?.role!=="replica")return Ar("the server is the master");
     if(e.member.report?.replication?.lagging.includes(r.ordinal))return Ar("the lag exceeds maxLag");let o=D(t,n-ye).master;return o===s.master?void 0:tn(`the repli\
     ca replicates from ${s.master}, but the Sentinels report ${o} as master`)}function Ar(t){return{reason:t,certain:!0}}function tn(t){return t===void 0?void 0:{reason:t,
-    certain:!1}}var pT=3e4,fT={reason:"the pod does not accept clients yet",certain:!1};function zb(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i,revision:a},d){
-    let c=()=>e.reasons.get("agent")?.reason??"the agent is starting";return{livez(){let l=d(),u=l?t.realNow()-l.decidedAt:0;return u>pT?`no decision for ${Math.round(
-    u/1e3)} s`:void 0},startedz:()=>n.hasNames?void 0:c(),readyz(l){let u=d();if(!u)return{reason:c(),certain:!1};let p=Yb(l,u.observed,u.memory,t.now());if(l==="se\
-    ntinel"&&!x(u.observed))return p;let f=o.find(m=>m.of===(l==="sentinel"?l:"redis"));return p??(f?.isOpen===!1?fT:void 0)},incarnation:()=>d()?.incarnation,context:()=>d()?.
-    context,refresh:l=>Promise.race([Promise.all([r?.refresh(),d()?.tasks.workload?.refresh()]),(0,Xb.setTimeout)(l,void 0,{ref:!1})]),metrics(){let l=d(),{unmet:u}=s;
-    if(!l)return Bb({unmet:u},e.reasons,t.realNow());let{observed:p,memory:f,decision:m,counters:y}=l,g={...Kb(l,r),unmet:u};return Wb({observed:p,memory:f,decision:m,
-    counters:y,clock:t,facts:g,waiting:e.reasons,now:t.now()})},status(){let l=d(),{unmet:u,isTestingSentinel:p}=s;if(!l)return{version:ia,revision:a,conditions:Tt(
-    {unmet:u}),waiting:e.all()};let{observed:f,memory:m,decision:y}=l,{why:g,needs:v,waiting:A}=y??{},b=l.tasks.passwordRotation.status.text,E={...Kb(l,r),unmet:u};
-    return{version:ia,revision:a,conditions:Tt(E),isTestingSentinel:p,workload:E.workload,canTestConnections:!0,now:t.now(),incarnation:l.incarnation?.driver.status,
+    certain:!1}}var uT=3e4,fT={reason:"the pod does not accept clients yet",certain:!1};function zb(t,e,{start:n,volume:r,requirements:s,listeners:o,transition:i,revision:a},d){
+    let c=()=>e.reasons.get("agent")?.reason??"the agent is starting";return{livez(){let l=d(),p=l?t.realNow()-l.decidedAt:0;return p>uT?`no decision for ${Math.round(
+    p/1e3)} s`:void 0},startedz:()=>n.hasNames?void 0:c(),readyz(l){let p=d();if(!p)return{reason:c(),certain:!1};let u=Yb(l,p.observed,p.memory,t.now());if(l==="se\
+    ntinel"&&!x(p.observed))return u;let f=o.find(m=>m.of===(l==="sentinel"?l:"redis"));return u??(f?.isOpen===!1?fT:void 0)},incarnation:()=>d()?.incarnation,context:()=>d()?.
+    context,refresh:l=>Promise.race([Promise.all([r?.refresh(),d()?.tasks.workload?.refresh()]),(0,Xb.setTimeout)(l,void 0,{ref:!1})]),metrics(){let l=d(),{unmet:p}=s;
+    if(!l)return Bb({unmet:p},e.reasons,t.realNow());let{observed:u,memory:f,decision:m,counters:y}=l,g={...Kb(l,r),unmet:p};return Wb({observed:u,memory:f,decision:m,
+    counters:y,clock:t,facts:g,waiting:e.reasons,now:t.now()})},status(){let l=d(),{unmet:p,isTestingSentinel:u}=s;if(!l)return{version:ia,revision:a,conditions:Tt(
+    {unmet:p}),waiting:e.all()};let{observed:f,memory:m,decision:y}=l,{why:g,needs:v,waiting:A}=y??{},b=l.tasks.passwordRotation.status.text,E={...Kb(l,r),unmet:p};
+    return{version:ia,revision:a,conditions:Tt(E),isTestingSentinel:u,workload:E.workload,canTestConnections:!0,now:t.now(),incarnation:l.incarnation?.driver.status,
     waiting:e.all(A),replicaLags:m.lag.replicas.map(({ordinal:M,lagMs:K})=>({ordinal:M,lagMs:Math.round(K)})),isSwitchingOver:m.switchover.current!==void 0,isStopping:f.
     stopRequestedAt!==void 0||m.switchover.stopping!==void 0,switchovers:m.switchover.results,electedWith:l.electedWith,isCandidate:Fs(m),why:{...Object.fromEntries(
     g??[]),password:b,staleVotes:l.tasks.staleEntries?.why},transition:i,...o.length>0&&{listeners:Object.fromEntries(o.map(M=>[M.of,M.status]))},...l.tasks.renewal&&
     {certificate:l.tasks.renewal.status},passwords:l.tasks.passwordStates,users:l.tasks.userUpdates.status,settingChanges:E.settingChanges,needs:v,known:{...f,servers:Object.
     fromEntries(f.servers),sentinels:Object.fromEntries(f.sentinels)},memory:m}}}}var mT={reason:"GatewayDown",message:"the gateway, through which clients connect, \
     is down."};function Kb(t,e){let{observed:n,memory:r,clock:s,tasks:o}=t,i=R(n),{step:a}=r.clockStep,{health:d,pending:c}=r.disk,l=o.workload?.refusal??(n.isGatewayDown?
-    mT:void 0),{minReplicas:u}=n.plan,p=t.gateway?.refusedAt;return{master:i?.role==="master"?{replicasInSync:yT(n,i),minReplicas:u,refusal:l}:void 0,replication:i?.
-    role==="master"?hT(n,r):void 0,workload:i&&o.workload?.history.status(s.now()),gatewayRefusedSecondsAgo:p===void 0?void 0:(s.now()-p)/1e3,volume:e?.last,certificate:o.
+    mT:void 0),{minReplicas:p}=n.plan,u=t.gateway?.refusedAt;return{master:i?.role==="master"?{replicasInSync:yT(n,i),minReplicas:p,refusal:l}:void 0,replication:i?.
+    role==="master"?hT(n,r):void 0,workload:i&&o.workload?.history.status(s.now()),gatewayRefusedSecondsAgo:u===void 0?void 0:(s.now()-u)/1e3,volume:e?.last,certificate:o.
     renewal?.status,disk:{...d,stalledSeconds:c&&(s.now()-c.since)/1e3},clockStep:a&&{ms:a.ms,secondsAgo:(s.now()-a.at)/1e3},clockAheadMs:o.clockSkew?.aheadMs,memoryLimit:o.
     memoryLimit?.status,containerMemory:o.memoryLimit?.bytes,maxmemoryLoweredFrom:o.fragmentationGuard?.loweredFrom,settingChanges:o.settingsGuard.status,rejectedCommands:i?.
     role==="replica"&&r.member.report?.skipped?o.workload?.rejected.names:void 0,changedUsers:i&&o.workload?.changedUsers,runtimeChanges:i&&o.workload?.runtimeChanges}}
     function hT(t,{lag:e}){return{lagging:e.replicas.filter(({isLagging:n})=>n),limitMs:xa(t.plan),serversWithoutAgent:nS(t,e),failoverObstacle:Cl(t,e)}}function yT({
-    plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=xa(t)).length}var gT=200,ST=ur+100;function Jb({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=c=>bT(c,n.incarnation(),r),i=({request:c})=>AT(c,n.context()),a=({
+    plan:t},{replicas:e}){return e.filter(({online:n,lagMs:r})=>n&&r<=xa(t)).length}var gT=200,ST=pr+100;function Jb({port:t,bind:e,endpoints:n,longPolls:r,certificate:s}){let o=c=>bT(c,n.incarnation(),r),i=({request:c})=>AT(c,n.context()),a=({
     request:c})=>Ty(c,n.context()),d=()=>({status:200,body:Jy(n.status()),contentType:"application/json"});return ch({port:t,host:Ut(e),certificate:s,signedPost:{[Yt]:o,
     [TS]:i,[go]:a},get:{[Yt]:o,"/livez":()=>yi(n.livez()),"/startedz":()=>yi(n.startedz()),"/readyz":c=>vT(c,n),"/metrics":()=>n.refresh(gT).then(()=>lh(n.metrics())),
-    "/status":({query:c})=>c.has("refresh")?n.refresh(ST).then(d):d()}})}function vT({query:t},e){let n=yu.find(r=>r===t.get("of"));return n?yi(e.readyz(n)?.reason):
-    {status:400,body:`'of' must be one of ${yu.join(", ")}, got '${t.get("of")??""}'`}}var wT=2e3;async function bT({request:t,query:e},n,r){if(!n?.driver.status)return{
+    "/status":({query:c})=>c.has("refresh")?n.refresh(ST).then(d):d()}})}function vT({query:t},e){let n=yp.find(r=>r===t.get("of"));return n?yi(e.readyz(n)?.reason):
+    {status:400,body:`'of' must be one of ${yp.join(", ")}, got '${t.get("of")??""}'`}}var wT=2e3;async function bT({request:t,query:e},n,r){if(!n?.driver.status)return{
     status:503,body:"The agent has not inspected its volume yet."};if(t.method==="POST")return RT(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||
     await r.hold(i,wT,t.socket),nr(s.status)}async function RT(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>as)return{status:413,body:`The reque\
-    st body must not exceed ${as} bytes.`};try{let{text:r,value:s}=await ps(t);if(!ET(r,String(t.headers[An]),n))return{status:401,body:"The signature is invalid. S\
+    st body must not exceed ${as} bytes.`};try{let{text:r,value:s}=await us(t);if(!ET(r,String(t.headers[An]),n))return{status:401,body:"The signature is invalid. S\
     ign the request body with the internal password."};let o=yh(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...nr(i),status:409}:{...nr(i),status:i.
     phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function ET(t,e,{used:n,accepted:r=n}){return[n,r].some(s=>Es(
-    e,lr(t,s)))}async function AT(t,e){if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await ps(t);return xT(n,String(t.headers[An]),
-    e)?po(e.settings.runDir,Hd(r))?{status:202,body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,
+    e,lr(t,s)))}async function AT(t,e){if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await us(t);return xT(n,String(t.headers[An]),
+    e)?uo(e.settings.runDir,Hd(r))?{status:202,body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,
     body:"The signature is invalid. Check the Job's password."}}catch(n){return{status:400,body:`The request was not accepted: ${n.message}.`}}}function xT(t,e,{settings:n,
-    passwords:r,userPasswords:s}){let{used:o,accepted:i=o}=r;return[je(o),je(i),...s.hashesOf(Vp)].some(d=>Es(e,Py(n.topology,t,d)))}var Ad=class{checks=new Set;get size(){
+    passwords:r,userPasswords:s}){let{used:o,accepted:i=o}=r;return[je(o),je(i),...s.hashesOf(Vu)].some(d=>Es(e,ky(n.topology,t,d)))}var Ad=class{checks=new Set;get size(){
     return this.checks.size}async hold(e,n,r){let{promise:s,resolve:o}=Promise.withResolvers(),i=()=>e()&&o();this.checks.add(i),r.once("close",o),await wf(n,s),this.
-    checks.delete(i)}recheck(){for(let e of this.checks)e()}};var oR=require("node:fs"),Ks=require("node:path"),Pd=require("node:timers/promises");var OT=50,Qb=2e3,MT=5e3;async function Zb(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&X(m.reply)?m.reply.map(_e):[]).
+    checks.delete(i)}recheck(){for(let e of this.checks)e()}};var oR=require("node:fs"),Ks=require("node:path"),kd=require("node:timers/promises");var OT=50,Qb=2e3,MT=5e3;async function Zb(t,e,n){let r=async()=>{let m=await t(["SENTINEL","SENTINELS",e]);return(m.kind==="reply"&&X(m.reply)?m.reply.map(_e):[]).
     map(g=>({sender:[g.get("ip"),g.get("port"),g.get("runid")].join(","),isMember:n.includes(g.get("runid")??""),ageMs:Number(g.get("last-hello-message"))})).filter(
-    ({isMember:g})=>g)},[s,o]=await Promise.all([t(["SENTINEL","MASTER",e]),r()]),[i]=o.toSorted((m,y)=>y.ageMs-m.ageMs);if(s.kind!=="reply"||!i)return;let{host:a,port:d}=ut(
-    s.reply).master,c=async()=>(await r()).find(({sender:m})=>m===i.sender)?.ageMs??Number.NaN,l=[i.sender,0,e,a,d,0].join(","),[u,p,f]=await Promise.all([c(),t(["P\
-    UBLISH","__sentinel__:hello",l]),c()]);if(!Number.isNaN(u+f)){if(p.kind==="error"||p.kind==="denied")return{isAccepted:!1,reaction:`rejects the agent's hello me\
-    ssages (${p.message})`};if(!(p.kind!=="reply"||u<OT))return f<u?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var xd=class{isIgnored=!1;behind;get isPending(){
+    ({isMember:g})=>g)},[s,o]=await Promise.all([t(["SENTINEL","MASTER",e]),r()]),[i]=o.toSorted((m,y)=>y.ageMs-m.ageMs);if(s.kind!=="reply"||!i)return;let{host:a,port:d}=pt(
+    s.reply).master,c=async()=>(await r()).find(({sender:m})=>m===i.sender)?.ageMs??Number.NaN,l=[i.sender,0,e,a,d,0].join(","),[p,u,f]=await Promise.all([c(),t(["P\
+    UBLISH","__sentinel__:hello",l]),c()]);if(!Number.isNaN(p+f)){if(u.kind==="error"||u.kind==="denied")return{isAccepted:!1,reaction:`rejects the agent's hello me\
+    ssages (${u.message})`};if(!(u.kind!=="reply"||p<OT))return f<p?{isAccepted:!0}:{isAccepted:!1,reaction:"ignores the agent's hello messages"}}}var xd=class{isIgnored=!1;behind;get isPending(){
     return this.behind!==void 0&&!this.isIgnored}review({plan:e,sentinels:n,now:r},{epoch:s=0,announcedAt:o=-1/0}){let a=e.hasSentinel&&r-o<Qb?N(n.get(e.nearest),r-
     Qb)?.epoch:void 0;a===void 0||a>=s?this.behind=void 0:a!==this.behind?.epoch&&(this.behind={epoch:a,since:r}),this.isIgnored=this.behind!==void 0&&r-this.behind.
-    since>=MT}};var Xe=require("node:fs/promises"),Du=require("node:path");var kT=["EACCES","EPERM"];async function eR(t,e){let{R_OK:n,W_OK:r,X_OK:s}=Xe.constants;for(let o of[...t,...e]){let i=await Ys((0,Xe.access)(o,t.includes(o)?n|
-    r|s:n)),a=kT.includes(i)?await(0,Xe.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}:${process.getgid?.()}`;return{path:o,owner:`${a.uid}\
-    :${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function tR(t){let[e,n]=[(0,Du.join)(t,".link-source"),(0,Du.join)(t,".link-target")],r=()=>Promise.allSettled(
+    since>=MT}};var Xe=require("node:fs/promises"),Dp=require("node:path");var PT=["EACCES","EPERM"];async function eR(t,e){let{R_OK:n,W_OK:r,X_OK:s}=Xe.constants;for(let o of[...t,...e]){let i=await Ys((0,Xe.access)(o,t.includes(o)?n|
+    r|s:n)),a=PT.includes(i)?await(0,Xe.stat)(o).catch(()=>{}):void 0;if(!a)continue;let d=`${process.getuid?.()}:${process.getgid?.()}`;return{path:o,owner:`${a.uid}\
+    :${a.gid}`,mode:(a.mode&511).toString(8),user:d}}}async function tR(t){let[e,n]=[(0,Dp.join)(t,".link-source"),(0,Dp.join)(t,".link-target")],r=()=>Promise.allSettled(
     [e,n].map(i=>(0,Xe.rm)(i,{force:!0})));await r();let o=await Ys((0,Xe.writeFile)(e,"",{mode:it}))===void 0?await Ys((0,Xe.link)(e,n)):void 0;return await r(),Br(
-    {code:o})?o:void 0}function Ys(t){return t.then(()=>{},e=>e.code??e.message)}var kd=require("node:fs/promises"),nR=require("node:path"),Od=require("node:timers/promises");var PT=5e3,IT=2.5,TT=10,_T=250,NT=/^(owner|claim) (\S+\/\S+)\n$/,Md=class{constructor(e,n,r=PT){this.pod=n;this.pollMs=r;this.path=(0,nR.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
+    {code:o})?o:void 0}function Ys(t){return t.then(()=>{},e=>e.code??e.message)}var Pd=require("node:fs/promises"),nR=require("node:path"),Od=require("node:timers/promises");var kT=5e3,IT=2.5,TT=10,_T=250,NT=/^(owner|claim) (\S+\/\S+)\n$/,Md=class{constructor(e,n,r=kT){this.pod=n;this.pollMs=r;this.path=(0,nR.join)(e,"owner")}pod;pollMs;path;conflict;get otherOwner(){
     let{conflict:e}=this;return e&&performance.now()-e.at<TT*this.pollMs?e.pod:void 0}async claim(e){if(await this.write("owner","wx")!=="EEXIST")return;let n=await this.
     readSettled();if(!(n?.isOwner&&n.pod===this.pod)){if(n){if(e(n.pod),await this.write("claim")!==void 0)return;await(0,Od.setTimeout)(IT*this.pollMs);let r=await this.
     readSettled();if(r&&r.pod!==this.pod)return r.pod}await this.write("owner")}}async defend(e){for(;!e?.aborted;){let n=await this.read();n&&n.pod!==this.pod&&(n.
     isOwner&&(this.conflict={pod:n.pod,at:performance.now()}),await this.write("owner")),await(0,Od.setTimeout)(this.pollMs,void 0,{ref:!1})}}async read(){let[,e,n]=NT.
-    exec(await(0,kd.readFile)(this.path,"utf8").catch(()=>""))??[];return n===void 0?void 0:{isOwner:e==="owner",pod:n}}async readSettled(){return await this.read()??
-    (0,Od.setTimeout)(_T).then(()=>this.read())}write(e,n="w"){return Ys((0,kd.writeFile)(this.path,`${e} ${this.pod}
-    `,{flag:n,mode:432}))}};var rR=1e3,Fu=3,CT=200,LT=5e3,DT=["epoch","incarnation.json"],Id=class{constructor(e){this.settings=e;this.owner=new Md(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new xd;found={};owner;isSentinelTested=!1;get unmet(){
+    exec(await(0,Pd.readFile)(this.path,"utf8").catch(()=>""))??[];return n===void 0?void 0:{isOwner:e==="owner",pod:n}}async readSettled(){return await this.read()??
+    (0,Od.setTimeout)(_T).then(()=>this.read())}write(e,n="w"){return Ys((0,Pd.writeFile)(this.path,`${e} ${this.pod}
+    `,{flag:n,mode:432}))}};var rR=1e3,Fp=3,CT=200,LT=5e3,DT=["epoch","incarnation.json"],Id=class{constructor(e){this.settings=e;this.owner=new Md(e.dataDir,`${e.namespace}/${e.podName}`)}settings;announcements=new xd;found={};owner;isSentinelTested=!1;get unmet(){
     let n=this.parts.filter(s=>this.hasRunFile(`${s}.waiting`)).map(s=>`${s}.orders`).find(s=>!this.hasRunFile(s)),{hello:r=this.announcements.isIgnored?"does not a\
     dopt the epoch that the agent announces":void 0}=this.found;return{otherOwner:this.owner.otherOwner,...this.found,hello:r,pipe:n&&(0,Ks.join)(this.settings.runDir,
     n)}}get isTestingSentinel(){return this.announcements.isPending||!this.isSentinelTested&&this.hasRunFile("sentinel.running")}async awaitVolume(e){let{dataDir:n,
-    hasServer:r,persistent:s}=this.settings,o=async u=>{this.found=u,e.set("agent",`volume: ${sR(u)}`,"error"),await(0,Pd.setTimeout)(rR)},i=this.parts.some(u=>this.
-    hasRunFile(`${u}.running`)),a=u=>(0,Ks.join)(n,u),d=i?[]:[n,...this.parts.map(a),(0,Ks.join)(n,"redis",ae)];for(;;){let u=await eR(d,DT.map(a)),p=u||i?void 0:await fd(
-    n);if(!u&&!p)break;await o({access:u,newerFormat:p})}this.found={};let c=u=>e.set("agent",`checking that ${u} no longer uses this volume`),l=i?void 0:await this.
+    hasServer:r,persistent:s}=this.settings,o=async p=>{this.found=p,e.set("agent",`volume: ${sR(p)}`,"error"),await(0,kd.setTimeout)(rR)},i=this.parts.some(p=>this.
+    hasRunFile(`${p}.running`)),a=p=>(0,Ks.join)(n,p),d=i?[]:[n,...this.parts.map(a),(0,Ks.join)(n,"redis",ae)];for(;;){let p=await eR(d,DT.map(a)),u=p||i?void 0:await fd(
+    n);if(!p&&!u)break;await o({access:p,newerFormat:u})}this.found={};let c=p=>e.set("agent",`checking that ${p} no longer uses this volume`),l=i?void 0:await this.
     owner.claim(c);for(;l!==void 0;)await o({otherOwner:l});this.owner.defend(),i||await Uw(n),r&&s&&this.testLinks()}async testSentinel(e){let{plan:n,settings:r,passwords:s}=e,
-    o=new Ie(Ur(e,n.nearest)),[i,a]=[0,0];for(;i<Fu&&n.sentinels.length>1;){let d=this.hasRunFile("sentinel.running")?await Zb(c=>o.request(c),r.masterName,n.sentinelIds):
-    void 0;d&&([i,a]=d.isAccepted?[i+1,0]:[0,a+1]),d?.isAccepted===!1&&a===Fu&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=Fu?await(0,Pd.setTimeout)(
-    LT):await(0,Pd.setTimeout)(this.hasRunFile("sentinel.running")?CT:rR)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){
+    o=new Ie(Ur(e,n.nearest)),[i,a]=[0,0];for(;i<Fp&&n.sentinels.length>1;){let d=this.hasRunFile("sentinel.running")?await Zb(c=>o.request(c),r.masterName,n.sentinelIds):
+    void 0;d&&([i,a]=d.isAccepted?[i+1,0]:[0,a+1]),d?.isAccepted===!1&&a===Fp&&(this.report({hello:s.redacted(d.reaction)}),this.isSentinelTested=!0),a>=Fp?await(0,kd.setTimeout)(
+    LT):await(0,kd.setTimeout)(this.hasRunFile("sentinel.running")?CT:rR)}o.abort(),this.found={...this.found,hello:void 0},this.isSentinelTested=!0}async testLinks(){
     let e=await tR(this.settings.dataDir);e!==void 0&&this.report({linkError:e})}report(e){this.found={...this.found,...e},De(U(sR(e)))}get parts(){let{hasServer:e,
     hasSentinel:n}=this.settings;return[...e?["redis"]:[],...n?["sentinel"]:[]]}hasRunFile(e){return(0,oR.existsSync)((0,Ks.join)(this.settings.runDir,e))}};function sR(t){
     return Tt({unmet:t})[0]?.message.replace(/\.$/,"")??""}var Xs=require("node:net");var FT={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},jT=22,$T=3e5,UT=4,WT=511,Td=class{constructor(e){this.props=e;this.limits=
@@ -2404,11 +2404,11 @@ data:
     limits.connections,this.server=s,new Promise(o=>{s.on("error",i=>{this.logError(i.message),!s.listening&&(this.server===s&&(this.server=void 0),o())}),s.listen(
     {port:e,backlog:WT,host:Ut(n)},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(U(`${this.props.of} listener: ${e}`)),this.fault=e}close(){
     let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.pairs)n.destroy()}admit(e){let{inside:n}=this.
-    props,r=new ju(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
+    props,r=new jp(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.closeIfStalled(),addBuffered:s=>{this.
     bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.engineListens()||!this.server||(this.
     close(),await this.tryToOpen())}engineListens(){return this.probing??=BT(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function BT({host:t,
     plain:e}){return new Promise(n=>{let r=(0,Xs.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(
-    !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var ju=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
+    !0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var jp=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=
     s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once("end",()=>{this.inner||this.
     destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){this.isDestroyed||(this.
     isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.ended())}route(e){clearTimeout(
@@ -2419,22 +2419,22 @@ data:
     events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;(e.readableEnded?Promise.resolve():
     this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once("close",()=>clearTimeout(r)),e.
     destroySoon()})}};var HT="usage: agent.cjs [status | connect [SERVICE:PORT...] | switchover | recover STEP | cli-login | test-password | revoke-password | diagnose SCAN_MS]",st;async function VT(t){
-    let e=Mp(process.env);if(t.length===0)return qT(e);if(t[0]==="connect"){let n=await ww(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
-    `,()=>process.exit(0));return}if(t[0]==="switchover")return xr(()=>kb(e,t.slice(1)));if(t[0]==="recover")return xr(()=>Eb(e,t.slice(1)));if(t[0]==="cli-login")return xr(
-    async()=>xw(e,t.slice(1)));if(t[0]==="test-password")return xr(()=>Nu(e,(0,$u.readFileSync)(0,"utf8")));if(t[0]==="revoke-password")return xr(()=>Nb(e,(0,$u.readFileSync)(
+    let e=Mu(process.env);if(t.length===0)return qT(e);if(t[0]==="connect"){let n=await ww(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
+    `,()=>process.exit(0));return}if(t[0]==="switchover")return xr(()=>Pb(e,t.slice(1)));if(t[0]==="recover")return xr(()=>Eb(e,t.slice(1)));if(t[0]==="cli-login")return xr(
+    async()=>xw(e,t.slice(1)));if(t[0]==="test-password")return xr(()=>Np(e,(0,$p.readFileSync)(0,"utf8")));if(t[0]==="revoke-password")return xr(()=>Nb(e,(0,$p.readFileSync)(
     0,"utf8")));if(t[0]==="diagnose")return xr(()=>Nw(e,Number(t[1])||0));if(t.join(" ")!=="status")throw new Error(`${HT}, got '${t.join(" ")}'`);process.stdout.write(
-    await wr(e))}async function xr(t){try{console.log(JSON.stringify(await t()))}catch(e){console.error(e.message),process.exitCode=1}}async function qT(t){uy(t,De);
+    await wr(e))}async function xr(t){try{console.log(JSON.stringify(await t()))}catch(e){console.error(e.message),process.exitCode=1}}async function qT(t){py(t,De);
     let e=new bd,n=new Rd(()=>e.realNow()),r=new Ad,s={hasNames:!1},o=[],i=t.hasServer&&t.persistent?new Mi(t.dataDir):void 0,a=new Id(t),d=zb(e,n,{start:s,volume:i,
     requirements:a,listeners:o,transition:t.tls?.transition?.stage,revision:t.revision},()=>st),c=()=>st?.context.tlsStore?.secureContext;await Jb({port:t.agentPort,
-    bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new sd(()=>Sw(d.readyz));t.hasServer&&await l.serve(t.rolePort,t.bind);let u=()=>tg({settings:t,waiting:Oe=>n.
-    set("agent",Oe)}),p=t.tls&&await u();p&&sg(t,p),s.hasNames=!0;let f=new Wn(t),m=new Tn(t.passwordsDir,sc(t,f));await Fb(f,m,n);let y=await jb(t,n),g=await Ub(t,
-    n),v=p??await u();await a.awaitVolume(n),n.clear("agent");let A=oy(t,v),b=Cb(t,A),E=zv(t,v,A,aa(t.runDir)),M=Rw(t,g,v),K=new bo(t,y,f,m);await fh(t.dataDir,De),
+    bind:t.bind,endpoints:d,longPolls:r,certificate:c});let l=new sd(()=>Sw(d.readyz));t.hasServer&&await l.serve(t.rolePort,t.bind);let p=()=>tg({settings:t,waiting:Oe=>n.
+    set("agent",Oe)}),u=t.tls&&await p();u&&sg(t,u),s.hasNames=!0;let f=new Wn(t),m=new Tn(t.passwordsDir,sc(t,f));await Fb(f,m,n);let y=await jb(t,n),g=await Ub(t,
+    n),v=u??await p();await a.awaitVolume(n),n.clear("agent");let A=oy(t,v),b=Cb(t,A),E=zv(t,v,A,aa(t.runDir)),M=Rw(t,g,v),K=new bo(t,y,f,m);await fh(t.dataDir,De),
     st=new nd({settings:t,plan:b,passwords:y,tlsStore:g,endpointOf:M,memberNames:E,accounts:K,knownUsers:f,userPasswords:m,clock:e,log:De,changed:()=>st?.changed()},
     n,()=>{r.recheck(),l.update(),st&&a.announcements.review(st.observed,st.memory.announcement)}),De(S("agent-started",{address:b.me,ordinal:b.ordinal,components:`${t.
     hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await st.start(),t.hasSentinel&&a.testSentinel(st.context),o.push(...GT(t,st));for(let Oe of o)Oe.start();
     let I=await dg({settings:t},v);De(S("addresses-changed",{names:Object.keys(I).join(","),to:Object.values(I).join(",")})),process.exit(0)}function GT(t,e){let{bind:n,
-    serverPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:De,stalled:()=>e.stalled()},c=(l,u)=>{let p=id(t,l);return p?[new Td(
-    {...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function iR(t){let{message:e,stack:n=""}=t instanceof
+    serverPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:De,stalled:()=>e.stalled()},c=(l,p)=>{let u=id(t,l);return u?[new Td(
+    {...d,of:l,port:p,inside:u,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function iR(t){let{message:e,stack:n=""}=t instanceof
     Error?t:new Error(String(t)),[,r=""]=n.split(`
     `);De(U(`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,async()=>{await st?.stop(),process.exit(0)});process.on("uncaughtExce\
     ption",iR);process.on("unhandledRejection",iR);VT(process.argv.slice(2)).catch(t=>{De(U(t.message)),process.exit(1)});
@@ -2454,10 +2454,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-gateway-ec123652
+  name: secure-gateway-66a554d3
 data:
   gateway.cjs: |
-    "use strict";var z=require("node:path"),zs=require("node:stream/consumers");var Nt=26381;var Pt=6380,Q=6381;var Bt=8385;var Ft="relay.json",Dt="term",J="relay.term",Ht="redis.sock",Wt="/drain",$t="/clients",Ut="/heartbeat";var Vt=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"],jt="/revoke",qt="/denials";var Kt=require("node:path"),Yt="appendonlydir",Z="appendonly.aof.manifest",ni=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function Gt(i){if(!i.endsWith(
+    "use strict";var z=require("node:path"),zs=require("node:stream/consumers");var Nt=26381;var Pt=6380,Q=6381;var Bt=8385;var Ft="relay.json",Dt="term",J="relay.term",Ht="redis.sock",Wt="/drain",Ut="/clients",$t="/heartbeat";var Vt=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"],jt="/revoke",qt="/denials";var Kt=require("node:path"),Yt="appendonlydir",Z="appendonly.aof.manifest",ni=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function Gt(i){if(!i.endsWith(
     `
     `))return;let e,t=[];for(let n of i.slice(0,-1).split(`
     `)){let s=ni.exec(n);if(!s)return;let r=(0,Kt.basename)(s[1]);s[2]==="b"?e=r:s[2]==="i"&&t.push(r)}return{base:e,increments:t}}var rn=require("node:events"),Ze=require("node:http");var ze=require("node:net"),zt=require("node:tls");function Qt(i,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(i),n=t?.[1]??t?.[2],s=Number(
@@ -2471,12 +2471,12 @@ data:
     map(r=>r.message).join("; "),n=i.filter(({code:r=""})=>!ri.includes(r));return n.length>0&&n.every(({code:r})=>r==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:
     {kind:"silent",afterMs:e,message:t}}function tn(i,e,t){let n=new Map;i.on("connection",s=>{if(n.set(s,s.remoteAddress),s.once("close",()=>n.delete(s)),n.size<=e)return;let r=new Map;for(let[a,d]of n)
     t(a)||r.set(d,[...r.get(d)??[],a]);let[o=s]=[...r.values()].sort((a,d)=>d.length-a.length)[0]??[];n.delete(o),o.destroy()})}var nn=require("node:tls"),di=22,ci=4e3;function sn(i,e,t){let n=setTimeout(()=>i.destroy(),ci).unref();i.on("error",()=>{}),i.once("data",s=>{clearTimeout(n),i.
-    pause().unshift(s);let r=s[0]===di,o=r?new nn.TLSSocket(i,{isServer:!0,secureContext:e}):i.resume();t(o,r)})}var li=128,ee=5e3,ui=15e3,pi=8192,fi=/^(::ffff:)?127\.|^::1$/;async function on(i){let e={maxHeaderSize:pi,connectionsCheckingInterval:2*ee},t=(0,Ze.createServer)(
+    pause().unshift(s);let r=s[0]===di,o=r?new nn.TLSSocket(i,{isServer:!0,secureContext:e}):i.resume();t(o,r)})}var li=128,ee=5e3,ui=15e3,pi=8192,hi=/^(::ffff:)?127\.|^::1$/;async function on(i){let e={maxHeaderSize:pi,connectionsCheckingInterval:2*ee},t=(0,Ze.createServer)(
     e,async(n,s)=>{let[r="/",o]=(n.url??"/").split("?",2),a=await mi(i,{path:r,query:new URLSearchParams(o),request:n,response:s});a&&yi(s,a)});return i.certificate&&
-    hi(t,i.certificate),tn(t,li,n=>n.timeout===0),t.headersTimeout=ee,t.requestTimeout=ee,t.timeout=ee,await(0,rn.once)(t.listen({port:i.port,host:i.host}),"listeni\
-    ng"),t.on("error",()=>{}),t}function hi(i,e){let[t]=i.listeners("connection"),n=s=>t?.call(i,s);i.removeAllListeners("connection").on("connection",s=>{let r=e();
+    fi(t,i.certificate),tn(t,li,n=>n.timeout===0),t.headersTimeout=ee,t.requestTimeout=ee,t.timeout=ee,await(0,rn.once)(t.listen({port:i.port,host:i.host}),"listeni\
+    ng"),t.on("error",()=>{}),t}function fi(i,e){let[t]=i.listeners("connection"),n=s=>t?.call(i,s);i.removeAllListeners("connection").on("connection",s=>{let r=e();
     r?sn(s,r,n):n(s)})}function mi({get:i,signedPost:e={},post:t},n){let{method:s,socket:r}=n.request;if(s==="POST"&&Object.hasOwn(e,n.path))return r.setTimeout(ui),
-    e[n.path]?.(n);if(s==="POST"&&t)return[r.remoteAddress,r.localAddress].every((d="")=>fi.test(d))?(r.setTimeout(0),t(n)):{status:403,body:"POST is only accepted \
+    e[n.path]?.(n);if(s==="POST"&&t)return[r.remoteAddress,r.localAddress].every((d="")=>hi.test(d))?(r.setTimeout(0),t(n)):{status:403,body:"POST is only accepted \
     from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};let o=Object.hasOwn(i,n.path)?i[n.path]:void 0;return o?o(n):{status:404,body:`not fou\
     nd; try ${Object.keys(i).join(", ")}`}}function yi(i,{status:e,body:t,contentType:n}){i.writeHead(e,{"Content-Type":n??"text/plain; charset=utf-8",Connection:"c\
     lose"}),i.end(t.endsWith(`
@@ -2487,7 +2487,7 @@ data:
     gi(i),"utf8").split(`
     `).map(s=>s.split(" ").filter(r=>(0,ln.isIP)(r)!==0));return e.length===i.servers.length&&t.length===i.sentinels.length?{servers:e,sentinels:t}:void 0}catch{return}}
     function gi({runDir:i}){return(0,un.join)(i,"located")}function se(i,e){let t=(n,s)=>n.map((r,o)=>[tt(r),s[o]]);return new Map([...t(i.servers,e.servers),...t(i.
-    sentinels,e.sentinels)])}function k(i,e,t){return{name:i,type:"gauge",help:e,samples:typeof t=="number"?[[{},t]]:t??[]}}function w(i,e,t){return{...k(i,e,t),type:"counter"}}var ie=class{buckets;count=0;sum=0;constructor(e){
+    sentinels,e.sentinels)])}function T(i,e,t){return{name:i,type:"gauge",help:e,samples:typeof t=="number"?[[{},t]]:t??[]}}function w(i,e,t){return{...T(i,e,t),type:"counter"}}var ie=class{buckets;count=0;sum=0;constructor(e){
     this.buckets=e.map(t=>({bound:t,count:0}))}observe(e){this.count++,this.sum+=e;for(let t of this.buckets)e<=t.bound&&t.count++}family(e,t){let n=[...this.buckets.
     map(({bound:s,count:r})=>[{le:String(s)},r,"_bucket"]),[{le:"+Inf"},this.count,"_bucket"],[{},this.sum,"_sum"],[{},this.count,"_count"]];return{name:e,type:"his\
     togram",help:t,samples:n}}};function pn(i,e){return`${e.filter(({samples:n})=>n.length>0).flatMap(({name:n,type:s,help:r,samples:o})=>[`# HELP ${i}${n} ${r}`,`#\
@@ -2495,12 +2495,12 @@ data:
     `)}
     `}function vi(i){let e=Object.entries(i).map(([t,n])=>`${t}="${bi(n)}"`);return e.length===0?"":`{${e.join(",")}}`}function bi(i){return i.replace(/\\/g,"\\\\").replace(
     /"/g,'\\"').replace(/\n/g,"\\n")}var On=require("node:path");var Ri="/etc/redis-sentinel/internal-auth",ca=`${Ri}/password`,Si="/etc/redis-sentinel/auth",la=`${Si}/password`,Ei="/etc/redis-sentinel/sentinel-auth",ua=`${Ei}\
-    /password`;var nt="/etc/redis-sentinel/program",pa=`${nt}/backup.cjs`,fa=`${nt}/mover.cjs`,ha=`${nt}/bridge.cjs`;var fn="certificate",Ai="/run/redis-sentinel-exporter",ma=`${Ai}/passwords.json`,hn="sentinel.sock";var st=require("node:fs"),it=require("node:path");var re={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function ki(i){let e;return()=>{let t=(0,st.readFileSync)((0,it.join)(i,fn),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,st.readFileSync)((0,it.join)(i,t,
-    s),"utf8");return e={folder:t,files:{cert:n(re.cert),key:n(re.key),ca:n(re.ca)}},e.files}}function oe(i,e){return{certificate:ki(e),requiresClientCertificate:i.
+    /password`;var nt="/etc/redis-sentinel/program",pa=`${nt}/backup.cjs`,ha=`${nt}/mover.cjs`,fa=`${nt}/bridge.cjs`;var hn="certificate",Ai="/run/redis-sentinel-exporter",ma=`${Ai}/passwords.json`,fn="sentinel.sock";var st=require("node:fs"),it=require("node:path");var re={cert:"tls.crt",key:"tls.key",ca:"ca.crt"};function Ti(i){let e;return()=>{let t=(0,st.readFileSync)((0,it.join)(i,hn),"utf8");if(e?.folder===t)return e.files;let n=s=>(0,st.readFileSync)((0,it.join)(i,t,
+    s),"utf8");return e={folder:t,files:{cert:n(re.cert),key:n(re.key),ca:n(re.ca)}},e.files}}function oe(i,e){return{certificate:Ti(e),requiresClientCertificate:i.
     clients==="required",acceptsPlainText:i.transition!==void 0}}var _n=require("node:events"),le=require("node:net");var mn=require("node:tls"),C=class{constructor(e,t,n){this.options=e;this.handshakeTimeoutMs=t;this.onSecure=n}options;handshakeTimeoutMs;onSecure;current;accept(e){
     let t=this.options.certificate();this.current?.certificate!==t&&(this.current={certificate:t,server:this.serverFor(t)}),this.current.server.emit("connection",e)}serverFor(e){
     let{requiresClientCertificate:t}=this.options,s={...{...e,minVersion:"TLSv1.2"},requestCert:t,rejectUnauthorized:!0,handshakeTimeout:this.handshakeTimeoutMs};return(0,mn.createServer)(
-    s,this.onSecure).on("tlsClientError",(o,a)=>a.destroy())}};function yn(i,e){let t=i+3*e;return{sentinel:t,server:t+1,read:t+2}}var rt={replyBytes:67108864,lineBytes:65536,depth:16},y=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},gn=32,Ti=64*1024,wi={"+":i=>i,"-":i=>({
+    s,this.onSecure).on("tlsClientError",(o,a)=>a.destroy())}};function yn(i,e){let t=i+3*e;return{sentinel:t,server:t+1,read:t+2}}var rt={replyBytes:67108864,lineBytes:65536,depth:16},y=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},gn=32,ki=64*1024,wi={"+":i=>i,"-":i=>({
     error:i}),":":Oi,"(":i=>i,",":Mi,"#":i=>i==="t"?1:0,_:()=>null},xi=["$","!","="],_i={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
     kind:"push",per:1},"|":{kind:"attribute",per:2}},vn=13,bn=10,ae=class{constructor(e,t=rt,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let t=0;for(;t<e.length;)t=this.bulk?this.takeBulk(e,t,this.bulk):this.takeLine(e,t)}takeLine(e,t){let n=e.indexOf(
@@ -2517,35 +2517,35 @@ data:
     at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let t=this.open.at(-1);t?(t.items.push(e.items),t.left--):this.finish(e.
     items,e.kind==="push")}}finish(e,t){this.replyBytes=0,this.emit(e,t)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new y(`a reply \
     of over ${this.limits.replyBytes} bytes`)}hold(e,t,n){let s=this.held+n-t;if(s>this.buffer.length){let r=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.
-    buffer.copy(r,0,0,this.held),this.buffer=r}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>Ti&&(this.buffer=Buffer.allocUnsafe(
+    buffer.copy(r,0,0,this.held),this.buffer=r}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>ki&&(this.buffer=Buffer.allocUnsafe(
     1024))}};function Oi(i){if(!/^[+-]?\d{1,20}$/.test(i))throw new y(`'${i.slice(0,40)}' is not an integer`);let e=Number(i);return Number.isSafeInteger(e)?e:i}function Mi(i){
     return/^[+-]?inf$/.test(i)?i.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(i)}function Rn(i){if(!/^(-1|\d{1,15})$/.test(i))throw new y(
-    `'${i.slice(0,40)}' is not a length`);return Number(i)}var Sn="$=!",Ci="+-:_,#(",En={"*":1,"~":1,">":1,"%":2},Li=/^(-1|\d{1,9})$/,Ii=4,de=class{constructor(e){this.rewrite=e}rewrite;input="";position=0;missingValues=1;strings=[];get bufferedBytes(){
+    `'${i.slice(0,40)}' is not a length`);return Number(i)}var Sn="$=!",Ci="+-:_,#(",En={"*":1,"~":1,">":1,"%":2},Ii=/^(-1|\d{1,9})$/,Li=4,de=class{constructor(e){this.rewrite=e}rewrite;input="";position=0;missingValues=1;strings=[];get bufferedBytes(){
     return this.input.length}push(e){this.input+=e;let t="";for(;this.readValue();)this.missingValues===0&&(t+=this.takeReply());return t}readValue(){let{input:e,position:t}=this,
     n=e.indexOf(`\r
     `,t);if(n<0)return!1;let s=e.charAt(t),r=Ci.includes(s)?-1:Ni(e.slice(t,n)),o=n+2;if(Sn.includes(s)&&r>=0){if(e.length<o+r+2)return!1;let a=e.slice(o,o+r),d=s===
-    "="?a.slice(0,Ii):"";o+=r+2,this.strings.push({start:t,end:o,type:s,format:d,value:a.slice(d.length)})}return this.missingValues+=(En[s]??0)*Math.max(r,0)-1,this.
-    position=o,!0}takeReply(){let{input:e,position:t,strings:n}=this,s=this.rewrite(n.map(({value:a})=>a)),r="",o=0;for(let[a,{start:d,end:c,type:l,format:p,value:f}]of n.
-    entries()){if(s[a]===f)continue;let m=p+s[a];r+=`${e.slice(o,d)}${l}${m.length}\r
+    "="?a.slice(0,Li):"";o+=r+2,this.strings.push({start:t,end:o,type:s,format:d,value:a.slice(d.length)})}return this.missingValues+=(En[s]??0)*Math.max(r,0)-1,this.
+    position=o,!0}takeReply(){let{input:e,position:t,strings:n}=this,s=this.rewrite(n.map(({value:a})=>a)),r="",o=0;for(let[a,{start:d,end:c,type:l,format:p,value:h}]of n.
+    entries()){if(s[a]===h)continue;let m=p+s[a];r+=`${e.slice(o,d)}${l}${m.length}\r
     ${m}\r
     `,o=c}return this.input=e.slice(t),this.position=0,this.missingValues=1,this.strings=[],r+e.slice(o,t)}};function Ni(i){let[e,t]=[i.charAt(0),i.slice(1)];if((Sn.
-    includes(e)||e in En)&&Li.test(t))return Number(t);throw new y(`${JSON.stringify(i.slice(0,40))} is not RESP`)}var Pi=/^[\w.:-]*[.:][\w.:-]*$/,Bi=253,Fi=/^\d{1,5}$/,
+    includes(e)||e in En)&&Ii.test(t))return Number(t);throw new y(`${JSON.stringify(i.slice(0,40))} is not RESP`)}var Pi=/^[\w.:-]*[.:][\w.:-]*$/,Bi=253,Fi=/^\d{1,5}$/,
     Di=/^((?:master|primary)\d+:name=[^,\n]*,status=\w+,address=)([^,\n]+):(\d+)(?=,)/gm;function An(i,e){let t=[...i],[n=""]=i;return n==="message"||n==="pmessage"?
     t[i.length-1]=Wi(i.at(-2),i.at(-1)??"",e):i.length===1&&n.startsWith("# ")?t[0]=n.replace(Di,(s,r,o,a)=>{let d=e({host:o,port:Number(a)},"master");return`${r}${d.
     host}:${d.port}`}):i.length===2?x(t,0,1,"master",e):Hi(t,e),t}function Hi(i,e){for(let t=0;t<i.length;t+=2){if(i[t]==="master-host"&&i[t+2]==="master-port"&&x(i,
-    t+1,t+3,"master",e),i[t]!=="name"||i[t+2]!=="ip"||i[t+4]!=="port")continue;let n=kn(i[i.indexOf("flags",t+6)+1]?.split(",")??[]),s=n&&x(i,t+3,t+5,n,e);s&&n==="r\
-    eplica"&&(i[t+1]=Qe(s))}}function Wi(i,e,t){let n=e.split(" ");if(i==="+switch-master")return x(n,1,2,"master",t),x(n,3,4,"master",t),n.join(" ");let s=kn(n.slice(
-    0,1)),r=s&&x(n,2,3,s,t);return r&&s==="replica"&&(n[1]=Qe(r)),n[4]==="@"&&x(n,6,7,"master",t),n.join(" ")}function kn(i){return i.includes("master")||i.includes(
+    t+1,t+3,"master",e),i[t]!=="name"||i[t+2]!=="ip"||i[t+4]!=="port")continue;let n=Tn(i[i.indexOf("flags",t+6)+1]?.split(",")??[]),s=n&&x(i,t+3,t+5,n,e);s&&n==="r\
+    eplica"&&(i[t+1]=Qe(s))}}function Wi(i,e,t){let n=e.split(" ");if(i==="+switch-master")return x(n,1,2,"master",t),x(n,3,4,"master",t),n.join(" ");let s=Tn(n.slice(
+    0,1)),r=s&&x(n,2,3,s,t);return r&&s==="replica"&&(n[1]=Qe(r)),n[4]==="@"&&x(n,6,7,"master",t),n.join(" ")}function Tn(i){return i.includes("master")||i.includes(
     "primary")?"master":i.includes("slave")||i.includes("replica")?"replica":i.includes("sentinel")?"sentinel":void 0}function x(i,e,t,n,s){let[r="",o=""]=[i[e],i[t]];
-    if(r.length>Bi||!Pi.test(r)||!Fi.test(o))return;let a=s({host:r,port:Number(o)},n);return i[e]=a.host,i[t]=String(a.port),a}var $i={master:6379,replica:Q,sentinel:26379},
-    dt=({host:i},e)=>({host:i,port:$i[e]});function Tn(i,e){let t=new Map([...se(i,e)].map(([n,s])=>[s,n]));return({host:n,port:s},r)=>dt({host:t.get(n)??n,port:s},
+    if(r.length>Bi||!Pi.test(r)||!Fi.test(o))return;let a=s({host:r,port:Number(o)},n);return i[e]=a.host,i[t]=String(a.port),a}var Ui={master:6379,replica:Q,sentinel:26379},
+    dt=({host:i},e)=>({host:i,port:Ui[e]});function kn(i,e){let t=new Map([...se(i,e)].map(([n,s])=>[s,n]));return({host:n,port:s},r)=>dt({host:t.get(n)??n,port:s},
     r)}function wn(i,e){return(t,n)=>{let s=e.map(({servers:l,sentinels:p})=>n==="sentinel"?p:l),r=Math.max(...s.map(l=>l.findIndex(p=>tt(p)===t.host)));if(r<0)return t;
-    let{sentinel:o,server:a,read:d}=yn(i.firstPort,r),c={sentinel:o,master:a,replica:i.hasReadPorts?d:a};return{host:i.host,port:c[n]}}}var Ui=1e4,Vi=50,ji=511,qi=3e5,xn=8*1024*1024,Ki=22,ce=class{constructor(e){this.options=e;let t={allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:qi};
+    let{sentinel:o,server:a,read:d}=yn(i.firstPort,r),c={sentinel:o,master:a,replica:i.hasReadPorts?d:a};return{host:i.host,port:c[n]}}}var $i=1e4,Vi=50,ji=511,qi=3e5,xn=8*1024*1024,Ki=22,ce=class{constructor(e){this.options=e;let t={allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:qi};
     this.server=(0,le.createServer)(t,n=>this.accept(n)),this.server.maxConnections=e.maxConnections,this.server.on("drop",()=>this.countLimit("connection-limit")),
     this.terminator=e.tls&&new C(e.tls,this.greetingTimeoutMs,n=>this.connect(n.on("error",()=>n.destroy()),!0))}options;dropped={"connection-limit":0,"buffer-limit":0,
     error:0};server;terminator;sessions=new Set;bufferedBytes=0;get connections(){return this.sessions.size}async listen(){let{port:e,host:t,maxConnections:n}=this.
     options;await(0,_n.once)(this.server.listen({port:e,host:t,backlog:Math.max(n,ji)}),"listening"),this.server.on("error",()=>this.dropped.error++)}close(){this.server.
-    close();for(let e of this.sessions)this.end(e)}get greetingTimeoutMs(){return this.options.greetingTimeoutMs??Ui}accept(e){let t=setTimeout(()=>e.destroy(),this.
+    close();for(let e of this.sessions)this.end(e)}get greetingTimeoutMs(){return this.options.greetingTimeoutMs??$i}accept(e){let t=setTimeout(()=>e.destroy(),this.
     greetingTimeoutMs);e.on("error",()=>e.destroy()).once("close",()=>clearTimeout(t)),e.once("readable",()=>{clearTimeout(t);let n=e.read();if(n===null)return void e.
     destroy();e.unshift(n),this.closeOnError(e,()=>{this.terminator&&n[0]===Ki?this.terminator.accept(e):this.options.tls?.acceptsPlainText===!1?e.destroy():this.connect(
     e,!1)})})}connect(e,t){if(e.destroyed)return;let n=(0,le.connect)(this.options.sentinel),s=({code:r})=>{r==="EAGAIN"?setTimeout(()=>this.connect(e,t),Vi):e.destroy()};
@@ -2557,19 +2557,19 @@ data:
     e),!(this.bufferedBytes<=xn)){for(let t of this.sessions)this.measure(t);for(let t of[...this.sessions].sort((n,s)=>s.bufferedBytes-n.bufferedBytes)){if(this.bufferedBytes<=
     xn)return;this.countLimit("buffer-limit"),this.end(t)}}}measure(e){let t=e.client.writableLength+e.sentinel.writableLength+e.rewriter.bufferedBytes;this.bufferedBytes+=
     t-e.bufferedBytes,e.bufferedBytes=t}end(e){this.sessions.delete(e)&&(this.bufferedBytes-=e.bufferedBytes,e.client.destroy(),e.sentinel.destroy())}};var Yi=1e3;async function Mn(i,e=te("gateway")){let{front:t,bind:n,runDir:s,isDurable:r}=i,o=new Map;if(!t)return o;let{external:a,members:d}=t,c={host:n,sentinel:{
-    path:(0,On.join)(s,hn)},tls:i.tls&&oe(i.tls,s)},l=()=>{let f=ne({...d,runDir:s});if(!f)throw new Error("The agent has not yet resolved the addresses of the memb\
-    ers.");return f},p=(f,m,b,R)=>{let B=Gi(e,f,b);o.set(f,new ce({...c,port:m,maxConnections:b,addressMap:R,onLimit:B}))};return r&&p("internal",26379,t.maxConnections,
-    f=>f&&i.tls?.transition?Tn(d,l()):dt),a&&p("external",Nt,a.maxConnections,()=>wn({...a,hasReadPorts:r},[d,l()])),await Promise.all([...o.values()].map(f=>f.listen())),
+    path:(0,On.join)(s,fn)},tls:i.tls&&oe(i.tls,s)},l=()=>{let h=ne({...d,runDir:s});if(!h)throw new Error("The agent has not yet resolved the addresses of the memb\
+    ers.");return h},p=(h,m,b,R)=>{let B=Gi(e,h,b);o.set(h,new ce({...c,port:m,maxConnections:b,addressMap:R,onLimit:B}))};return r&&p("internal",26379,t.maxConnections,
+    h=>h&&i.tls?.transition?kn(d,l()):dt),a&&p("external",Nt,a.maxConnections,()=>wn({...a,hasReadPorts:r},[d,l()])),await Promise.all([...o.values()].map(h=>h.listen())),
     o}function Gi(i,e,t){let n={"connection-limit":`Refused an ${e} client of Sentinel, because ${t} are connected. Raise the memory in resources.gateway and resour\
     ces.sentinel.`,"buffer-limit":`Closed an ${e} client of Sentinel, because its unread data has filled the buffers.`},s=new Map;return r=>{let o=performance.now();
     o-(s.get(r)??-1/0)<Yi||(s.set(r,o),i({event:`sentinel-${r}`,message:n[r]}))}}function Cn(i){return[...i.values()].reduce((e,{dropped:t})=>e+t["connection-limit"],
-    0)}function Ln(i){let e=[...i].map(([n,s])=>[{clients:n},s.connections]),t=[...i].flatMap(([n,s])=>Object.entries(s.dropped).map(([r,o])=>[{clients:n,reason:r},
-    o]));return[k("front_connections","Open client connections to Sentinel through the front (the gateway's Sentinel proxy).",e),w("front_dropped_connections_total",
-    "Client connections that the front (the gateway's Sentinel proxy) has closed, by reason.",t)]}var Nn=require("node:net");var Xi={downAfter:L("DOWN_AFTER_MS",1,100),failoverTimeout:L("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:zi("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:L("WHE\
-    N_EMPTY_AFTER",1e3),whenAbandonedAfter:L("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:i=>i,read:i=>i.number("MIN_REPLICAS",0,99)},maxLag:L(
+    0)}function In(i){let e=[...i].map(([n,s])=>[{clients:n},s.connections]),t=[...i].flatMap(([n,s])=>Object.entries(s.dropped).map(([r,o])=>[{clients:n,reason:r},
+    o]));return[T("front_connections","Open client connections to Sentinel through the front (the gateway's Sentinel proxy).",e),w("front_dropped_connections_total",
+    "Client connections that the front (the gateway's Sentinel proxy) has closed, by reason.",t)]}var Nn=require("node:net");var Xi={downAfter:I("DOWN_AFTER_MS",1,100),failoverTimeout:I("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:zi("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:I("WHE\
+    N_EMPTY_AFTER",1e3),whenAbandonedAfter:I("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:i=>i,read:i=>i.number("MIN_REPLICAS",0,99)},maxLag:I(
     "MAX_LAG",1e3),isDurable:ue("HOLDS_REPLIES"),syncsWrites:ue("SYNCS_WRITES"),detectNodeLoss:ue("DETECT_NODE_LOSS"),switchOverOnSlowDisk:ue("SWITCH_OVER_ON_SLOW_D\
-    ISK"),grace:L("GRACE",1e3,1)};function L(i,e,t=0){return{variable:i,write:n=>n/e,read:n=>n.number(i,t,864e5/e)*e}}function ue(i){return{variable:i,write:e=>e?"y\
-    es":"no",read:e=>e.oneOf(i,["yes","no"])==="yes"}}function zi(i,e){return{variable:i,write:t=>t,read:t=>t.oneOf(i,e)}}var Ua=Object.keys(Xi);var lt=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Pn(i,e){let t=new ut(i),n=e(t);if(t.problems.
+    ISK"),grace:I("GRACE",1e3,1)};function I(i,e,t=0){return{variable:i,write:n=>n/e,read:n=>n.number(i,t,864e5/e)*e}}function ue(i){return{variable:i,write:e=>e?"y\
+    es":"no",read:e=>e.oneOf(i,["yes","no"])==="yes"}}function zi(i,e){return{variable:i,write:t=>t,read:t=>t.oneOf(i,e)}}var $a=Object.keys(Xi);var lt=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function Pn(i,e){let t=new ut(i),n=e(t);if(t.problems.
     length>0)throw new lt(t.problems);return n}var ut=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="\
     a single non-empty line"){return this.checked(e,s=>t.test(s),n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){
     let s=r=>/^\d{1,9}$/.test(r)&&Number(r)>=t&&Number(r)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){
@@ -2592,8 +2592,8 @@ data:
     `,n,"latin1")}return t.subarray(0,n)}function Wn(i){return`*${i.length}\r
     ${i.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}function S(i){return Array.isArray(i)}function $n(i){let e=i.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||i.startsWith(
-    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Un(i){return i.kind!=="silent"?i.message:i.message??`n\
+    `).join("")}`}function S(i){return Array.isArray(i)}function Un(i){let e=i.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||i.startsWith(
+    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function $n(i){return i.kind!=="silent"?i.message:i.message??`n\
     o reply within ${Math.round(i.afterMs)} ms`}var F=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
     timeout=setTimeout(t,Math.min(e,this.ms))}};var Vn=["subscribe","psubscribe","ssubscribe"],tr=["message","pmessage","smessage"],nr=1e3,sr=1e4,v=class i{constructor(e,t){this.endpoint=e;this.options=t;this.
@@ -2620,18 +2620,18 @@ data:
     ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox=[];for(let t of this.pending.splice(0))pt(t,e);this.settleReady(e),this.settleClosed(e)}}};async function pe(i,e,t=1e3,n){
     let s=Math.min(i.connectTimeoutMs??t,t),r=v.open({...i,connectTimeoutMs:s},{limits:n}),o=await r.send(e,t);return r.close(),o}function ir(i){return i.every(e=>typeof e==
     "string")}function pt(i,e){let{settle:t,timer:n}=i;i.settle=void 0,i.timer=void 0,n?.stop(),t?.(e)}function rr(i){return typeof i!="object"||i===null||S(i)?{kind:"\
-    reply",reply:i}:{kind:$n(i.error),message:i.error}}var jn="redis-sentinel:",ad=`${jn}agent:mark`,qn=`${jn}agent:confirm`;var D=["SPUBLISH",qn,""],he=["CLIENT","SETNAME","relay-confirm"],or=2,ar=40,fe=class{constructor(e,t){this.endpoint=e;this.usesNagle=t}endpoint;usesNagle;connection;isBusy=!1;request(e){
+    reply",reply:i}:{kind:Un(i.error),message:i.error}}var jn="redis-sentinel:",ad=`${jn}agent:mark`,qn=`${jn}agent:confirm`;var D=["SPUBLISH",qn,""],fe=["CLIENT","SETNAME","relay-confirm"],or=2,ar=40,he=class{constructor(e,t){this.endpoint=e;this.usesNagle=t}endpoint;usesNagle;connection;isBusy=!1;request(e){
     this.usesNagle||this.send(e,D,["WAIT","1",String(50)])}during(e,t){if(!this.usesNagle)return;let n=performance.now()+ar,s=setInterval(()=>performance.now()<n?this.
     send(e,D):r(),or),r=()=>clearInterval(s);t.then(r)}close(){this.connection?.close()}send(e,...t){this.isBusy||((!this.connection||this.connection.state==="close\
-    d")&&(this.connection=v.open(this.endpoint(e),{setup:[he]})),this.isBusy=!0,Promise.all(t.map(n=>this.connection?.send(n))).then(()=>{this.isBusy=!1}))}};var dr=["dump","xpending"],cr=/^(json|bf|cf|cms|topk|tdigest)\./,lr="json.mget",ur=["RO","access"];function Kn(i){return I(i).flatMap(e=>{let[t,,n,,,,,,s]=I(e),
-    r=String(t).toLowerCase(),o=I(n);if(!o.includes("readonly")||o.includes("blocking"))return[];let a=I(s).map(pr),d=/^(eval|fcall)/.test(r),c=o.includes("module")&&
-    !cr.test(r),l=dr.includes(r)||r===lr,p=a.length>0&&!d&&!c&&!l;return[{name:r,keys:p&&a.every(f=>f!==void 0)?a:void 0}]})}function Yn(i,e){let t=[];for(let{first:n,
+    d")&&(this.connection=v.open(this.endpoint(e),{setup:[fe]})),this.isBusy=!0,Promise.all(t.map(n=>this.connection?.send(n))).then(()=>{this.isBusy=!1}))}};var dr=["dump","xpending"],cr=/^(json|bf|cf|cms|topk|tdigest)\./,lr="json.mget",ur=["RO","access"];function Kn(i){return L(i).flatMap(e=>{let[t,,n,,,,,,s]=L(e),
+    r=String(t).toLowerCase(),o=L(n);if(!o.includes("readonly")||o.includes("blocking"))return[];let a=L(s).map(pr),d=/^(eval|fcall)/.test(r),c=o.includes("module")&&
+    !cr.test(r),l=dr.includes(r)||r===lr,p=a.length>0&&!d&&!c&&!l;return[{name:r,keys:p&&a.every(h=>h!==void 0)?a:void 0}]})}function Yn(i,e){let t=[];for(let{first:n,
     step:s,last:r,countAt:o}of e){let a=r<0?i.count+r:r,d=o===void 0?a:n+(Number(i.text(o))-1)*s;for(let c=n;c<=d&&c<i.count;c+=s)t.push(i.text(c))}return t}function pr(i){
-    let e=H(i),t=I(e.flags).map(String),[n,s]=[H(e.begin_search),H(e.find_keys)];if(!t.includes("RO")||!t.every(m=>ur.includes(m)))return;let r=Number(H(n.spec).index),
-    {lastkey:o,keystep:a,limit:d,keynumidx:c,firstkey:l}=H(s.spec),[p,f]=[Number(a),Number(o)];if(!(n.type!=="index"||!(r>=1&&p>=1))){if(s.type==="keynum")return{first:r+
-    Number(l),step:p,last:0,countAt:r+Number(c)};if(!(s.type!=="range"||d!==0))return{first:r,step:p,last:f<0?f:r+f,countAt:void 0}}}function I(i){return i!==void 0&&
-    S(i)?i:[]}function H(i){let e=I(i);return Object.fromEntries(e.flatMap((t,n)=>n%2===0?[[t,e[n+1]]]:[]))}var fr=500,hr=1e4;function Gn(i,e){let t=!1,n=async()=>{if(t)return;let s=await Promise.try(()=>pe(i(),["COMMAND"],hr)).catch(()=>{});s?.kind==="reply"?e.learn(
-    Kn(s.reply)):setTimeout(n,fr).unref()};return n(),()=>{t=!0}}var mr=2**20,yr=[["HELLO","3","SETNAME","relay-keys"],["CLIENT","NO-EVICT","ON"],["CLIENT","TRACKING","ON","BCAST"],["CLIENT","GETREDIR"]],gr=["LATENCY","HISTOG\
+    let e=H(i),t=L(e.flags).map(String),[n,s]=[H(e.begin_search),H(e.find_keys)];if(!t.includes("RO")||!t.every(m=>ur.includes(m)))return;let r=Number(H(n.spec).index),
+    {lastkey:o,keystep:a,limit:d,keynumidx:c,firstkey:l}=H(s.spec),[p,h]=[Number(a),Number(o)];if(!(n.type!=="index"||!(r>=1&&p>=1))){if(s.type==="keynum")return{first:r+
+    Number(l),step:p,last:0,countAt:r+Number(c)};if(!(s.type!=="range"||d!==0))return{first:r,step:p,last:h<0?h:r+h,countAt:void 0}}}function L(i){return i!==void 0&&
+    S(i)?i:[]}function H(i){let e=L(i);return Object.fromEntries(e.flatMap((t,n)=>n%2===0?[[t,e[n+1]]]:[]))}var hr=500,fr=1e4;function Gn(i,e){let t=!1,n=async()=>{if(t)return;let s=await Promise.try(()=>pe(i(),["COMMAND"],fr)).catch(()=>{});s?.kind==="reply"?e.learn(
+    Kn(s.reply)):setTimeout(n,hr).unref()};return n(),()=>{t=!0}}var mr=2**20,yr=[["HELLO","3","SETNAME","relay-keys"],["CLIENT","NO-EVICT","ON"],["CLIENT","TRACKING","ON","BCAST"],["CLIENT","GETREDIR"]],gr=["LATENCY","HISTOG\
     RAM","swapdb","client|getredir"];function Xn(i,e){return e?i==="redis"?2:1/0:1}var me=class{constructor(e,t,n){this.roundTrips=t;this.changed=n;let s=v.open(e,{
     encoding:"latin1",limits:{...rt,replyBytes:mr},onPush:([,r=null])=>n(S(r)?r:void 0)});this.connection=s,Promise.all(yr.map(r=>s.send(r))).then(r=>{r.some(({kind:o})=>o!==
     "reply")&&s.close(),this.syncWaiting()})}roundTrips;changed;connection;statistics;isSyncing=!0;waiting=[];sync(e){this.waiting.push({done:e,missing:this.roundTrips}),
@@ -2646,54 +2646,54 @@ data:
     isStalled=!1;let a=t.map(({extent:d})=>e===this.tenure&&this.covers(r,d));a.includes(!1)&&this.pause(Rr),a.includes(!0)&&!this.hasFlushed&&(this.hasFlushed=!0,this.
     changed());for(let[d,{done:c}]of t.entries())c(a[d]===!0,o)}this.isRunning=!1,this.idle.refresh()}covers(e,t){return this.hasFailed||!e||!t?!1:t==="appended"?!0:
     t.mayBeUnlisted&&!this.hasFlushed?!1:e.increments+(t.includesBase?e.base:0)>=t.bytes}async flushFiles(){let{listing:e}=this,t=[(0,W.join)(this.folder,Z),...e?.increments.
-    keys()??[]],[n,...s]=await Promise.allSettled(t.map(o=>(0,E.stat)(o))),r=ht(zn(n));return e?.manifestVersion!==r?(this.listing=await this.list(r),this.flushListed(
+    keys()??[]],[n,...s]=await Promise.allSettled(t.map(o=>(0,E.stat)(o))),r=ft(zn(n));return e?.manifestVersion!==r?(this.listing=await this.list(r),this.flushListed(
     this.listing,await Promise.all(this.listing.increments.keys().map(o=>(0,E.stat)(o))))):this.flushListed(e,s.map(zn))}async flushListed({baseBytes:e,increments:t},n){
-    for(let[s,[r,o]]of[...t].entries()){let a=n[s];ht(a)!==o&&((this.opened?.path!==r||this.opened.inode!==a.ino)&&(this.closeFile(),this.opened={path:r,inode:a.ino,
-    file:await(0,E.open)(r,"r")}),await this.opened.file.datasync().catch(this.fail),t.set(r,ht(a)))}return{base:e,increments:n.reduce((s,{size:r})=>s+r,0)}}closeFile(){
+    for(let[s,[r,o]]of[...t].entries()){let a=n[s];ft(a)!==o&&((this.opened?.path!==r||this.opened.inode!==a.ino)&&(this.closeFile(),this.opened={path:r,inode:a.ino,
+    file:await(0,E.open)(r,"r")}),await this.opened.file.datasync().catch(this.fail),t.set(r,ft(a)))}return{base:e,increments:n.reduce((s,{size:r})=>s+r,0)}}closeFile(){
     this.opened?.file.close().catch(()=>{}),this.opened=void 0}async list(e){let{folder:t}=this,n=Gt(await(0,E.readFile)((0,W.join)(t,Z),"utf8"));if(!n)throw new Error(
     `${Z} is malformed`);let s=await(0,E.open)(t,"r");return await s.sync().catch(r=>Er.includes(r.code)||this.fail(r)),await s.close(),{manifestVersion:e,baseBytes:n.
     base?(await(0,E.stat)((0,W.join)(t,n.base))).size:0,increments:new Map(n.increments.map(r=>[(0,W.join)(t,r),void 0]))}}stall=()=>{this.isStalled=!0,this.changed()};fail=e=>{
-    this.hasFailed||this.failed(e),this.hasFailed=!0,this.changed()}};function zn(i){if(i?.status!=="fulfilled")throw i?.reason;return i.value}function ht({ino:i,size:e,
-    mtimeMs:t}){return`${i} ${e} ${t}`}var Zn=require("node:fs"),es=require("node:net"),ts=require("node:path");var Ar=1e3,Qn={WAIT:["WAIT"],WAITAOF:["WAITAOF","0"]},$=["INFO","replication"],kr=[...$,"persistence","cpu"],Tr=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
+    this.hasFailed||this.failed(e),this.hasFailed=!0,this.changed()}};function zn(i){if(i?.status!=="fulfilled")throw i?.reason;return i.value}function ft({ino:i,size:e,
+    mtimeMs:t}){return`${i} ${e} ${t}`}var Zn=require("node:fs"),es=require("node:net"),ts=require("node:path");var Ar=1e3,Qn={WAIT:["WAIT"],WAITAOF:["WAITAOF","0"]},U=["INFO","replication"],Tr=[...U,"persistence","cpu"],kr=/^role:(\w+)(.*?)^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms,
     Jn=/^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm,wr=/^aof_current_size:(\d+).*?^aof_base_size:(\d+).*?^aof_buffer_length:(\d+)/ms,xr=new RegExp(["rd\
     b_changes_since_last_save:(\\d+)","rdb_last_save_time:(\\d+)","aof_enabled:1","aof_rewrite_in_progress:0","aof_rewrite_scheduled:0","aof_rewrites:(\\d+)","aof_c\
     urrent_size:(\\d+)","aof_buffer_length:(\\d+)","used_cpu_sys_children:(\\S+)","used_cpu_user_children:(\\S+)"].join("\\r.*?\\n"),"s"),ge=class{constructor(e,t,n){
-    this.access=t;this.acks=n;this.connection=v.open(_(e,t),{setup:[["CLIENT","NO-EVICT","ON"],he]});let s=setInterval(()=>{this.connection.send(he)},Ar).unref();this.
+    this.access=t;this.acks=n;this.connection=v.open(_(e,t),{setup:[["CLIENT","NO-EVICT","ON"],fe]});let s=setInterval(()=>{this.connection.send(fe)},Ar).unref();this.
     connection.closed.then(()=>clearInterval(s))}access;acks;connection;hasTools=!0;get isClosed(){return this.connection.state==="closed"}close(){this.connection.close()}info(e,t){
-    this.connection.send(t?kr:$).then(n=>e(ve(n,this.access)))}publish(e){this.connection.send(D).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){let{connection:r}=this,
+    this.connection.send(t?Tr:U).then(n=>e(ve(n,this.access)))}publish(e){this.connection.send(D).then(t=>e(t.kind==="reply"?void 0:t))}wait(e,t,n,s){let{connection:r}=this,
     o=[String(t),String(50)],a=r.send([...Qn[e],...o]);e==="WAIT"&&s&&!this.hasTools&&r.send([...Qn.WAITAOF,...o]);let d=Promise.all([a,r.send(["WAITAOF","0","0","0"]),
-    r.send($)]);this.acks.during(this.access,d),d.then(([c,l,p])=>n(c.kind==="reply"?this.resultOf(l,p):c))}resultOf(e,t){if(e.kind!=="reply")return e;let[n,s]=S(e.
+    r.send(U)]);this.acks.during(this.access,d),d.then(([c,l,p])=>n(c.kind==="reply"?this.resultOf(l,p):c))}resultOf(e,t){if(e.kind!=="reply")return e;let[n,s]=S(e.
     reply)?e.reply:[],r=ve(t,this.access);return"kind"in r?r:(this.hasTools=r.replicas.some(({port:o})=>o===0),{...r,fsynced:{locally:n===1,replicas:Number(s)}})}};
-    async function ns(i,e){let t;try{let n=e(),{timeoutMs:s}=n;t=v.open(mt(i,n));let r=ve(await t.send($,s),n);if("kind"in r)return r.kind==="silent"?"silent":"down";
-    if(r.role!=="master")return r;let[o,a]=await Promise.all([["ECHO",""],$].map(c=>t?.send(c,s))),d=o?.kind==="reply"&&a?ve(a,n):void 0;return d&&!("kind"in d)?d:"\
+    async function ns(i,e){let t;try{let n=e(),{timeoutMs:s}=n;t=v.open(mt(i,n));let r=ve(await t.send(U,s),n);if("kind"in r)return r.kind==="silent"?"silent":"down";
+    if(r.role!=="master")return r;let[o,a]=await Promise.all([["ECHO",""],U].map(c=>t?.send(c,s))),d=o?.kind==="reply"&&a?ve(a,n):void 0;return d&&!("kind"in d)?d:"\
     unconfirmed"}catch{return"down"}finally{t?.close()}}async function ss(i,e,t,n){let s;n.addEventListener("abort",()=>s?.close());try{let r=e();if(s=v.open(_(i,r)),
     (await s.send(D)).kind!=="reply")return 0;let o=await s.send(t),a=o.kind==="reply"?Number([o.reply].flat().at(-1)):0;return a>=r.peers.length?1/0:a}catch{return 0}finally{
     s?.close()}}function _(i,e){let{user:t,password:n,timeoutMs:s}=e??{};return{host:i,port:0,path:i,user:t,password:n,connectTimeoutMs:s}}function mt({host:i,port:e,
     ip:t=i},{user:n,password:s,tlsDir:r,timeoutMs:o}){let a={host:t,port:e,user:n,password:s,connectTimeoutMs:o};if(r===void 0)return a;let d=l=>(0,Zn.readFileSync)(
     (0,ts.join)(r,l)),c=(0,es.isIP)(i)===0?i:void 0;return{...a,tls:{servername:c,cert:d("tls.crt"),key:d("tls.key"),ca:d("ca.crt")}}}function ve(i,{aliases:e}){if(i.
-    kind!=="reply")return i;let t=String(i.reply),[,n,s="",r,o="",a,d]=Tr.exec(t)??[];if(!r)return{kind:"error",message:"INFO has no replication section"};let c=Mr(
+    kind!=="reply")return i;let t=String(i.reply),[,n,s="",r,o="",a,d]=kr.exec(t)??[];if(!r)return{kind:"error",message:"INFO has no replication section"};let c=Mr(
     t);return{role:n==="slave"?"replica":"master",replicationId:r,offset:Number(a),previous:{replicationId:o,offset:Number(d)-1},fileVersion:c,fileSize:Or(t,c===void 0),
     linkUp:s.includes("master_link_status:up"),replicas:_r(s,e)}}function _r(i,e){let t=[];for(let n=Jn.exec(i);n;n=Jn.exec(i)){let[,s="",r,o="",a]=n;t.push({host:e?.[s]??
     s,port:Number(r),state:o,offset:Number(a)})}return t}function Or(i,e){let[,t,n,s]=wr.exec(i)??[];if(t!==void 0)return{bytes:Number(t)+Number(s),includesBase:n!==
-    "0",mayBeUnlisted:e}}function Mr(i){let e=xr.exec(i);if(!e)return;let[,t,n,s,r,o,a,d]=e;return`${Number(r)+Number(o)} ${s} ${t} ${n} ${a} ${d}`}var Cr=1e3,Lr=3e3,Ir=4,be=class{constructor(e){this.endpoint=e}endpoint;connection;reconnectAt=-1/0;ask(e){let t=this.connect()?.send([J]);Promise.resolve(t).then(
+    "0",mayBeUnlisted:e}}function Mr(i){let e=xr.exec(i);if(!e)return;let[,t,n,s,r,o,a,d]=e;return`${Number(r)+Number(o)} ${s} ${t} ${n} ${a} ${d}`}var Cr=1e3,Ir=3e3,Lr=4,be=class{constructor(e){this.endpoint=e}endpoint;connection;reconnectAt=-1/0;ask(e){let t=this.connect()?.send([J]);Promise.resolve(t).then(
     n=>e(n?.kind==="reply"?String(n.reply):void 0))}close(){this.connection?.close()}connect(){if(this.connection&&this.connection.state!=="closed")return this.connection;
-    if(!(performance.now()<this.reconnectAt)){this.reconnectAt=performance.now()+Cr;try{return this.connection=v.open(this.endpoint(),{maxPending:Ir,idleTimeoutMs:Lr}),
-    this.connection}catch{return}}}};var os=require("node:events"),as=require("node:net");var U=require("node:events"),N=require("node:net"),yt=require("node:tls");function Re(i){return i instanceof yt.TLSSocket?-1:Reflect.get(i,"_handle").fd}function is(i){
+    if(!(performance.now()<this.reconnectAt)){this.reconnectAt=performance.now()+Cr;try{return this.connection=v.open(this.endpoint(),{maxPending:Lr,idleTimeoutMs:Ir}),
+    this.connection}catch{return}}}};var os=require("node:events"),as=require("node:net");var $=require("node:events"),N=require("node:net"),yt=require("node:tls");function Re(i){return i instanceof yt.TLSSocket?-1:Reflect.get(i,"_handle").fd}function is(i){
     return i instanceof yt.TLSSocket?Reflect.get(i,"_parent"):i}function gt(i,e){let t={handle:Reflect.get(i,"_handle"),onread:e,allowHalfOpen:!0};return Reflect.set(
-    i,"_handle",null),new N.Socket(t).once("close",()=>i.destroy())}async function rs(i){let e=(0,N.createServer)({pauseOnConnect:!0}).listen(0,i);await(0,U.once)(e,
-    "listening");let t=(0,N.connect)(e.address().port,i).end("?"),[[n]]=await Promise.all([(0,U.once)(e,"connection"),(0,U.once)(t,"finish")]);try{await Nr(n)}catch(s){
+    i,"_handle",null),new N.Socket(t).once("close",()=>i.destroy())}async function rs(i){let e=(0,N.createServer)({pauseOnConnect:!0}).listen(0,i);await(0,$.once)(e,
+    "listening");let t=(0,N.connect)(e.address().port,i).end("?"),[[n]]=await Promise.all([(0,$.once)(e,"connection"),(0,$.once)(t,"finish")]);try{await Nr(n)}catch(s){
     throw new Error(`The relay cannot run on Node.js ${process.version}: ${s.message}. Use the default Node.js image.`)}finally{t.destroy(),e.close()}}async function Nr(i){
     let e=Buffer.alloc(1),t=gt(i,{buffer:e,callback:()=>!0});if(t.pending)throw new Error("a connection cannot be moved to another socket");if(!(Re(t)>=0))throw new Error(
-    "a connection has no file descriptor");if(await(0,U.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var Pr=6e4,ds=1e4,Br=500,Fr=22;async function cs(i,{host:e,maxConnections:t,tls:n},s){let r=n&&new C(n,ds,c=>s(()=>c)),o=c=>{try{r?.accept(c)}catch{c.destroy()}},
+    "a connection has no file descriptor");if(await(0,$.once)(t.resume(),"end"),t.destroy(),e[0]===0)throw new Error("a moved connection ignores its read buffer")}var Pr=6e4,ds=1e4,Br=500,Fr=22;async function cs(i,{host:e,maxConnections:t,tls:n},s){let r=n&&new C(n,ds,c=>s(()=>c)),o=c=>{try{r?.accept(c)}catch{c.destroy()}},
     d=(0,as.createServer)({...{pauseOnConnect:!0,allowHalfOpen:!0,noDelay:!0},keepAlive:!0,keepAliveInitialDelay:Pr},c=>{c.on("error",()=>{}),n?n.acceptsPlainText?Dr(
     c,l=>l===Fr?o(c):s(()=>c)):o(c):s(l=>gt(c,l))});return d.maxConnections=t+Br,await(0,os.once)(d.listen({host:e,port:i,backlog:d.maxConnections}),"listening"),d.
     on("error",()=>{})}function Dr(i,e){let t=setTimeout(()=>i.destroy(),ds).unref();i.once("readable",()=>{clearTimeout(t);let n=i.read();if(n===null)return void i.
-    destroy();i.unshift(n),e(n[0])})}var j=require("node:fs");var V=Buffer.allocUnsafeSlow(64*1024),Ee=2048,Hr=V.subarray(0,Ee),Wr=1024*1024,$r=1/8,Ur=512,Vr=16*1024,Se=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
-    return Math.min(Wr,Math.floor((this.limit-this.used)*$r))}},O=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;this.socket=t({buffer:()=>s?V:Hr,callback:(r,o)=>(n.
+    destroy();i.unshift(n),e(n[0])})}var j=require("node:fs");var V=Buffer.allocUnsafeSlow(64*1024),Ee=2048,Hr=V.subarray(0,Ee),Wr=1024*1024,Ur=1/8,$r=512,Vr=16*1024,Se=class{constructor(e){this.limit=e}limit;used=0;get allowance(){
+    return Math.min(Wr,Math.floor((this.limit-this.used)*Ur))}},O=class{constructor(e,t,n,s=!1){this.budget=e;this.handlers=n;this.socket=t({buffer:()=>s?V:Hr,callback:(r,o)=>(n.
     data(V,r<o.length?r:r+this.readMore(r)),!0)}),this.socket.on("data",r=>n.data(r,r.length)).on("error",()=>{}),this.socket.resume(),this.surviveFailedWrites()}budget;handlers;socket;queued=0;isBroken=!1;descriptor;isPaused=!1;get isBlocked(){
     return this.queued>Vr}pause(e){e!==this.isPaused&&(this.isPaused=e,e?this.socket.pause():this.socket.resume())}write(e){let{socket:t}=this;if(!t.writable||this.
     isBroken)return;this.descriptor??=Re(t);let n=0;if(this.descriptor>=0&&this.queued===0)try{n=typeof e=="string"?(0,j.writeSync)(this.descriptor,e,null,"latin1"):
-    (0,j.writeSync)(this.descriptor,e)}catch(r){this.isBroken=r.code!=="EAGAIN"}if(n===e.length||this.isBroken)return;let s=e.length+Ur;this.queued+=s,this.budget.used+=
+    (0,j.writeSync)(this.descriptor,e)}catch(r){this.isBroken=r.code!=="EAGAIN"}if(n===e.length||this.isBroken)return;let s=e.length+$r;this.queued+=s,this.budget.used+=
     s,t.write(typeof e=="string"?e.slice(n):e.toString("latin1",n),"latin1",()=>{this.queued-=s,this.budget.used-=s,this.handlers.drained()})}reset(){this.queued>0&&
     !this.socket.destroyed&&is(this.socket).resetAndDestroy(),this.socket.destroy()}surviveFailedWrites(){let{socket:e}=this,{_write:t,_writev:n}=e,s=(r,o)=>{if(this.
     isBroken)return o();r(a=>{a&&(this.isBroken=!0),o()})};e._write=(r,o,a)=>s(d=>t.call(e,r,o,d),a),e._writev=(r,o)=>s(a=>n?.call(e,r,a),o)}readMore(e){let t=Math.
@@ -2706,18 +2706,20 @@ data:
     splice(0))}takeReplies(){return this.queue.map(e=>({...e,replies:e.replies.splice(0)}))}lastReplyOf(e){let t=n=>n.session===e;return this.queue.findLast(({replies:n})=>n.
     some(t))?.replies.findLast(t)}dropReplies(e){let{queue:t}=this,n=new Set(q(t).values().filter(e));for(let s of t)s.replies=s.replies.filter(({session:r})=>!n.has(
     r));this.queue=t.filter(({replies:s,clients:r},o)=>o===0||o===t.length-1||s.length+r.length>0)}clear(){this.queue=[],this.open=void 0}ageOf(e){return e?this.host.
-    now()-e.since:0}};var ke=class{constructor(e,t){this.host=e;this.sessions=t}host;sessions;callbacks=[];suspension;get isSuspended(){return this.suspension!==void 0}get isRunning(){
+    now()-e.since:0}};var Te=class{constructor(e,t){this.host=e;this.sessions=t}host;sessions;callbacks=[];suspension;get isSuspended(){return this.suspension!==void 0}get isRunning(){
     return this.callbacks.length>0&&this.isSuspended}start(e){this.suspend(2*1e3),this.callbacks.push(e)}finish(){this.isRunning&&this.suspend(1e3);for(let e of this.
     callbacks.splice(0))e()}resume(){if(this.isSuspended){this.suspension=void 0;for(let e of this.sessions())e.suspend(!1)}}suspend(e){let t={};this.suspension=t;for(let n of this.
-    sessions())n.suspend(!0);this.host.after(e,()=>this.suspension===t&&this.resume())}};var Te=class{constructor(e){this.host=e}host;markerWaits=[];fsyncMs=0;isOpen=!0;delayed=[];awaited=1/0;observeMarker(e){let{markerWaits:t}=this;t.push(Math.min(
-    e,250))>16&&t.shift();let n=t.filter(s=>s>=2).sort((s,r)=>r-s);this.fsyncMs=n[7]??0}close(){this.isOpen=this.fsyncMs===0&&this.delayed.length===0}submit(e,t){let{
-    delayed:n}=this;this.isOpen||!t()?e():n.push(e)>=this.awaited?this.startGroup():n.length===1&&this.startWithin(Math.min(5*this.fsyncMs,250))}released(e){e===0||
-    this.fsyncMs===0?this.startGroup():(this.awaited=(this.awaited===1/0?this.delayed.length:this.awaited)+e,this.startWithin(.4*this.fsyncMs))}startGroup(){let{delayed:e}=this;
-    this.delayed=[],this.isOpen=!0,this.awaited=1/0;for(let t of e)t()}startWithin(e){let{delayed:t}=this;this.host.after(Math.round(e),()=>this.delayed===t&&this.startGroup())}};function ls(i,e){return i?e?"hold":"no-data":"not-admitted"}function us(i,e){let t=i.isReported&&!e,n=i.isOwnTerm&&(i.isWitnessed||i.isWitnessedRecently);return t&&
-    n?"clean-read":"hold"}function ps(i,e,t){return i.filter(n=>n===e).length>=t}function fs({replicas:i,fsynced:e},{peers:t,required:n},{offset:s,needsFsync:r,isFlushed:o}){
-    let a=i.filter(p=>p.state==="online"&&gs(p,s)),d=a.filter(({port:p})=>p!==0),c=t.filter(p=>d.some(({host:f})=>f===p)).length;if(!(c>=n))return{verdict:"hold",needs:"\
+    sessions())n.suspend(!0);this.host.after(e,()=>this.suspension===t&&this.resume())}};var ke=class{constructor(e){this.host=e}host;markerWaits=[];fsyncMs=0;isOpen=!0;delayed=[];awaited=1/0;worthwhile=0;groupsWithoutGathering=0;observeMarker(e){let{
+    markerWaits:t}=this;t.push(Math.min(e,250))>16&&t.shift();let n=t.filter(s=>s>=2).sort((s,r)=>r-s);this.fsyncMs=n[7]??0}close(){this.isOpen=this.fsyncMs===0&&this.
+    delayed.length===0}submit(e,t){let{delayed:n}=this;this.isOpen||!t()?e():n.push(e)>=this.awaited?this.startGroup():n.length===1&&this.startWithin(Math.min(5*this.
+    fsyncMs,250))}released(e){e===0||this.fsyncMs===0||this.groupsWithoutGathering-- >0?this.startGroup():(this.awaited=(this.awaited===1/0?this.delayed.length:this.
+    awaited)+e,this.worthwhile=this.awaited-Math.floor(e/2),this.startWithin(.4*this.fsyncMs))}startGroup(){let{delayed:e}=this;e.length<this.worthwhile&&(this.groupsWithoutGathering=
+    15),this.worthwhile=0,this.delayed=[],this.isOpen=!0,this.awaited=1/0;for(let t of e)t()}startWithin(e){let{delayed:t}=this;this.host.after(Math.round(e),()=>this.
+    delayed===t&&this.startGroup())}};function ls(i,e){return i?e?"hold":"no-data":"not-admitted"}function us(i,e){let t=i.isReported&&!e,n=i.isOwnTerm&&(i.isWitnessed||i.isWitnessedRecently);return t&&
+    n?"clean-read":"hold"}function ps(i,e,t){return i.filter(n=>n===e).length>=t}function hs({replicas:i,fsynced:e},{peers:t,required:n},{offset:s,needsFsync:r,isFlushed:o}){
+    let a=i.filter(p=>p.state==="online"&&gs(p,s)),d=a.filter(({port:p})=>p!==0),c=t.filter(p=>d.some(({host:h})=>h===p)).length;if(!(c>=n))return{verdict:"hold",needs:"\
     WAIT",replicas:a.length+n-c};if(!r)return{verdict:"confirmed"};let l=n+d.length-c;return e&&e.replicas>=l?o?{verdict:"confirmed"}:{verdict:"hold",needs:"flush"}:
-    {verdict:"hold",needs:"WAITAOF",replicas:l}}function hs(i,e){return e===void 0||e!==i}function ms({role:i,linkUp:e}){return i==="replica"&&e?"linked-replica":"h\
+    {verdict:"hold",needs:"WAITAOF",replicas:l}}function fs(i,e){return e===void 0||e!==i}function ms({role:i,linkUp:e}){return i==="replica"&&e?"linked-replica":"h\
     old"}function ys({role:i,previous:e},t){return i!=="master"||e?.replicationId!==t.replicationId?"hold":(t.endsWithWrite?e.offset>=t.offset:gs(e,t.offset))?"inhe\
     rited":"hold"}function gs(i,e){return i.offset>e}var vs=25,we=class{constructor(e,t,n){this.tenure=e;this.batches=t;this.closeSessions=n;let s=t.flatMap(({replies:o,ticket:a})=>o.map(d=>({...d,ticket:a}))),r=new Map(
     s.map(o=>[o.session,o]));this.writes=[...r.values()].filter(({offset:o,session:a})=>o!==void 0&&e.isVerified(a)),this.sessions=new Set([...q(this.provenBy(()=>!0)),
@@ -2745,8 +2747,8 @@ data:
     r=()=>t.now()-e.witnessedAt<t.maxStaleMs,o=!1,a=()=>{o=!0,this.askPeers(e,c=>{s.isWitnessed=c,d(c)})},d=c=>{this.watch===e&&(s.isWitnessedRecently=!o&&r(),c?s.isReported&&
     (s.isWitnessed||s.isWitnessedRecently)?this.finish(e,n,s):o||a():this.fail())};e.usedAt=n.since,e.uncheckedBytes=0,e.checks.add(n),r()||a(),e.keys.sync(c=>{s.isReported=
     c,s.isOwnTerm=t.term()===e.term,d(c&&s.isOwnTerm)})}askPeers(e,t,n=e.required){let{witnesses:s,term:r,required:o}=e,a=this.host.now(),d=[],c=[...s],l=!1,p=()=>{
-    if(!l&&this.watch===e)for(let m of c.splice(0))f(m)},f=m=>m.ask(b=>{l||(d.push(b),b===r&&s.unshift(...s.splice(s.indexOf(m),1)),l=ps(d,r,o),l&&(e.witnessedAt=Math.
-    max(e.witnessedAt,a)),l||d.length===s.length?t(l):b!==r&&p())});for(let m of c.splice(0,n))f(m);c.length>0&&this.host.after(qr,p)}finish(e,t,n){let s=0;e.checks.
+    if(!l&&this.watch===e)for(let m of c.splice(0))h(m)},h=m=>m.ask(b=>{l||(d.push(b),b===r&&s.unshift(...s.splice(s.indexOf(m),1)),l=ps(d,r,o),l&&(e.witnessedAt=Math.
+    max(e.witnessedAt,a)),l||d.length===s.length?t(l):b!==r&&p())});for(let m of c.splice(0,n))h(m);c.length>0&&this.host.after(qr,p)}finish(e,t,n){let s=0;e.checks.
     delete(t);for(let{keys:r,done:o}of t.reads){let a=us(n,e.changed.includeAny(r));a==="clean-read"&&s++,o(a)}this.host.report.readClean(s),e.unchecked.length>0&&this.
     schedule()}fail(){this.retryAt=this.host.now()+Rs,this.stop()}tick(e){let{host:t}=this;t.after(Math.min(bs,t.maxStaleMs/2||bs),()=>{if(this.watch!==e)return;let[
     n]=e.checks;n&&t.now()-n.since>=jr?this.fail():t.now()-e.usedAt>=Kr||this.changesSinceRead>Yr?this.stop():(this.askPeers(e,()=>{},1/0),this.tick(e))})}};var zr=10,Qr=2,Jr=.8,Ss="the server's role or replication ID has changed",Me=class{constructor(e,t,n,s){this.host=e;this.batches=t;this.groups=n;this.events=s}host;batches;groups;events;view;access={
@@ -2766,30 +2768,30 @@ data:
     host.file.flush(e.extent,(n,s)=>{e.flush=n?"done":"failed",this.groups.observeMarker(Math.max(t,s)),this.isWaitingFor(e)&&(e.afterFlush?e.afterFlush():s>=Jr&&this.
     host.requestAcks(this.access))})}afterFlush(e,{fsynced:t},n){e.flush==="failed"&&e.extent!=="appended"&&t?.locally&&(e.extent="appended",e.flush=void 0),e.flush===
     void 0&&this.flush(e,0),e.flush==="running"?e.afterFlush=n:this.pause()}waitForMajority(e,t){let{access:n}=this,s={is:"waiting",marker:t},r=a=>{let d=this.needsFsync(
-    t),c=fs(a,n,{offset:t.offset,needsFsync:d,isFlushed:t.flush==="done"});c.verdict==="confirmed"?(this.writesInARow=d?this.writesInARow+1:0,this.confirmed={fileVersion:t.
+    t),c=hs(a,n,{offset:t.offset,needsFsync:d,isFlushed:t.flush==="done"});c.verdict==="confirmed"?(this.writesInARow=d?this.writesInARow+1:0,this.confirmed={fileVersion:t.
     fileVersion},this.release(t.batch.ticket,a)):c.needs==="flush"?this.afterFlush(t,a,()=>r(a)):(this.lacksReplicas=Zr(a,n)<n.required,o(c.needs,c.replicas))},o=(a,d)=>{
     let c=t.offset===1/0?this.writesInARow>=Qr:this.needsFsync(t);e.wait(a,d,this.during(s,r),c)};this.step=s,o("WAIT",n.required),this.markAhead()}needsFsync({fileVersion:e}){
-    return hs(this.confirmed?.fileVersion,e)}isWaitingFor(e){return this.step.is==="waiting"&&this.step.marker===e}during(e,t){return n=>{this.step===e&&("kind"in n?
+    return fs(this.confirmed?.fileVersion,e)}isWaitingFor(e){return this.step.is==="waiting"&&this.step.marker===e}during(e,t){return n=>{this.step===e&&("kind"in n?
     this.retryOrFail(n):!this.view||Es(this.view,n)?t(n):this.events.ended("role-changed",Ss))}}release(e,t){this.lacksReplicas=!1,this.events.release(e,t),this.becomeIdle()}retryOrFail(e){
     let{view:t,events:n}=this;if(e.kind==="busy"||e.kind==="silent")t&&n.busy();else if(e.kind==="refused"&&!e.isNotListening&&t?.role==="master")n.disconnected(e.message);else{
-    n.failed(Un(e));return}this.pause()}pause(){let e={is:"pausing"};this.step=e,this.host.after(zr,()=>this.step===e&&this.becomeIdle())}becomeIdle(){this.step.is!==
+    n.failed($n(e));return}this.pause()}pause(){let e={is:"pausing"};this.step=e,this.host.after(zr,()=>this.step===e&&this.becomeIdle())}becomeIdle(){this.step.is!==
     "stopped"&&(this.step={is:"idle"}),this.events.schedule()}};function Zr({replicas:i},{peers:e}){return i.filter(({host:t,state:n})=>n==="online"&&e.includes(t)).
     length}function Es(i,e){return i.role===e.role&&i.replicationId===e.replicationId}var Ce=class{constructor(e){this.host=e}host;asked=new Set;states=new Map;ask(e,t,n){let{states:s}=this;for(let r of e)this.asked.has(r)||(this.asked.add(r),this.
     host.askPeer(r,o=>{this.asked.delete(r),s.set(r,eo(o,t)),typeof o=="object"&&o.role==="master"&&o.replicationId!==t.replicationId&&n(r,o)}))}reset(){(this.states.
     size>0||this.asked.size>0)&&(this.states=new Map)}haveMajority(e,...t){return 2*e.filter(s=>t.includes(this.states.get(s)??"here")).length>e.length+1}};function eo(i,{
-    replicationId:e}){return i==="down"?"down":typeof i=="string"||i.linkUp&&i.replicationId!==e?"away":"here"}var Le=class{constructor(e,t,n,s){this.host=e;this.events=s;this.confirmer=new Me(e,t,n,s),this.reads=new Oe(e,()=>t.nextTicket),this.peers=new Ce(e)}host;events;sessions=new Map;confirmer;reads;peers;awaitsReply=!1;get isMaster(){
+    replicationId:e}){return i==="down"?"down":typeof i=="string"||i.linkUp&&i.replicationId!==e?"away":"here"}var Ie=class{constructor(e,t,n,s){this.host=e;this.events=s;this.confirmer=new Me(e,t,n,s),this.reads=new Oe(e,()=>t.nextTicket),this.peers=new Ce(e)}host;events;sessions=new Map;confirmer;reads;peers;awaitsReply=!1;get isMaster(){
     return this.confirmer.view?.role==="master"}isVerified(e){return(this.sessions.get(e)??1/0)<=this.confirmer.seenTicket}findNewMaster(){let{view:e,access:t}=this.
     confirmer;e&&this.peers.ask(t.peers,e,(n,s)=>this.events.replaced(this,n,s))}end(){this.reads.stop(),this.confirmer.stop(),this.host.file.reset()}};var As="NOREPLICAS Not enough good replicas to confirm a reply.",to="READONLY You can't write against a read only replica. This port serves only the master's cl\
-    ients.",no="MASTERDOWN This server is not the master, and is not connected to one.",Ie=class{constructor(e){this.host=e;this.batches=new Ae(e,()=>{this.schedule(),
-    this.stalls.start()}),this.groups=new Te(e),this.stalls=new xe(e,this.batches,()=>this.tenure,{lacksReplicas:()=>this.refuseReads(),giveUp:(t,n)=>this.fail(t,n)}),
-    this.drains=new ke(e,()=>this.tenure.sessions.keys()),this.tenure=this.newTenure()}host;batches;groups;stalls;drains;tenure;orphans;isScheduled=!1;get waitedMs(){
+    ients.",no="MASTERDOWN This server is not the master, and is not connected to one.",Le=class{constructor(e){this.host=e;this.batches=new Ae(e,()=>{this.schedule(),
+    this.stalls.start()}),this.groups=new ke(e),this.stalls=new xe(e,this.batches,()=>this.tenure,{lacksReplicas:()=>this.refuseReads(),giveUp:(t,n)=>this.fail(t,n)}),
+    this.drains=new Te(e,()=>this.tenure.sessions.keys()),this.tenure=this.newTenure()}host;batches;groups;stalls;drains;tenure;orphans;isScheduled=!1;get waitedMs(){
     return this.batches.waitedMs}prepare(){this.tenure.confirmer.isConnected||this.batches.collect()}accept(e){this.admitsAtOnce?this.admit(e,this.batches.nextTicket):
     this.batches.collect().clients.push(e)}submit(e,t){this.stalls.start(),this.groups.submit(()=>{this.tenure.awaitsReply=!0,e()},t)}check(e,t,n){let{tenure:s}=this;
     return!s.isMaster||this.drains.isSuspended||!s.sessions.has(e)?!1:(s.awaitsReply=!1,s.reads.check(t,s.confirmer.access,n))}hold(e,t){if(!this.tenure.sessions.has(
     e))return 1/0;this.tenure.awaitsReply=!1;let{replies:n,ticket:s}=this.batches.collect();return n.push({session:e,release:t,offset:void 0}),s}noteWrite(e,t){let n=this.
     batches.lastReplyOf(e);n&&(n.offset=t)}ended(e){this.tenure.sessions.delete(e)}drain(e){this.drains.start(e),this.groups.startGroup(),this.batches.collect()}close(){
     this.fail("server-unavailable","the gateway is stopping"),this.orphans?.close()}get admitsAtOnce(){return this.tenure.confirmer.isEstablished&&!this.drains.isSuspended&&
-    !this.stalls.isStalled}newTenure(){return new Le(this.host,this.batches,this.groups,{schedule:()=>this.schedule(),release:(e,t)=>this.release(e,t),busy:()=>this.
+    !this.stalls.isStalled}newTenure(){return new Ie(this.host,this.batches,this.groups,{schedule:()=>this.schedule(),release:(e,t)=>this.release(e,t),busy:()=>this.
     admitWaiting(),disconnected:e=>this.refuse(this.batches.takeClients(),"server-unavailable",e),ended:(e,t)=>this.endTenure(e,t),failed:e=>this.fail("server-unava\
     ilable",e),replaced:(e,t,n)=>{this.tenure===e&&this.fail("role-changed",`${t} has become the master`),this.orphans?.tenure===e&&this.releaseOrphans(n)}})}schedule(){
     this.isScheduled||(this.isScheduled=!0,this.host.defer(()=>{this.isScheduled=!1;let{confirmer:e}=this.tenure;try{e.isIdle&&this.batches.isEmpty?this.drains.finish():
@@ -2813,14 +2815,14 @@ data:
     mpop spop zpopmin zpopmax zmpop bzpopmin bzpopmax bzmpop"],wait:["wait waitaof"],watch:["watch unwatch"],tracking:[],opaque:["subscribe psubscribe ssubscribe un\
     subscribe punsubscribe sunsubscribe reset debug"],other:[]},io={control:["ping quit command config acl slowlog latency replicaof slaveof failover","bgsave bgrew\
     riteaof lastsave"],login:["auth hello select"],stateful:["readonly readwrite asking client"],discovery:["info role"],multi:["multi"],exec:["exec"],discard:["dis\
-    card"],term:[J],feed:["replconf psync sync monitor"]},ks="__sentinel__:hello",ro=/^(setinfo|getname|id|info|list|kill|pause|unpause|unblock|no-evict|help)$/i,oo={
-    set:i=>{for(let e=3;e<i.count;e++)if(/^get/i.test(i.text(e)))return"other"},publish:i=>i.text(1)===ks?"control":void 0,subscribe:i=>i.count===2&&i.text(1)===ks?
+    card"],term:[J],feed:["replconf psync sync monitor"]},Ts="__sentinel__:hello",ro=/^(setinfo|getname|id|info|list|kill|pause|unpause|unblock|no-evict|help)$/i,oo={
+    set:i=>{for(let e=3;e<i.count;e++)if(/^get/i.test(i.text(e)))return"other"},publish:i=>i.text(1)===Ts?"control":void 0,subscribe:i=>i.count===2&&i.text(1)===Ts?
     "feed":void 0,function:i=>/^(kill|stats)$/i.test(i.text(1))?"control":void 0,script:i=>/^debug$/i.test(i.text(1))?"opaque":/^kill$/i.test(i.text(1))?"control":void 0,
-    client:i=>{let e=i.text(1);return/^setname$/i.test(e)?"login":/^reply$/i.test(e)?"opaque":/^tracking$/i.test(e)?"tracking":ro.test(e)?"control":void 0}},Ts=()=>({
-    next:[],kind:"other",byArguments:void 0,keys:void 0}),ao=i=>i>=65&&i<=90?i+32:i,Pe=class{names=Ts();constructor(){for(let[e,t]of Object.entries({...ws,...io}))for(let n of t.
+    client:i=>{let e=i.text(1);return/^setname$/i.test(e)?"login":/^reply$/i.test(e)?"opaque":/^tracking$/i.test(e)?"tracking":ro.test(e)?"control":void 0}},ks=()=>({
+    next:[],kind:"other",byArguments:void 0,keys:void 0}),ao=i=>i>=65&&i<=90?i+32:i,Pe=class{names=ks();constructor(){for(let[e,t]of Object.entries({...ws,...io}))for(let n of t.
     flatMap(s=>s.split(" ")))this.add(n).kind=e;for(let[e,t]of Object.entries(oo))this.add(e).byArguments=t}learn(e){for(let{name:t,keys:n}of e){let s=this.add(t);s.
     kind==="other"&&(s.kind=n?"lookup":"read",s.keys=n)}}kindOf(e){let t=this.find(e);return t?t.byArguments?.(e)??t.kind:"other"}keysOf(e){let t=this.find(e)?.keys;
-    return t&&Yn(e,t)}add(e){let t=this.names;for(let n of Buffer.from(e))t=t.next[n]??=Ts();return t}find({bytes:e,bounds:t}){let n=this.names;for(let s=t[0];n&&s<
+    return t&&Yn(e,t)}add(e){let t=this.names;for(let n of Buffer.from(e))t=t.next[n]??=ks();return t}find({bytes:e,bounds:t}){let n=this.names;for(let s=t[0];n&&s<
     t[1];s++)n=n.next[ao(e[s])];return n}};function xs(i){return i in ws}function Be(i){return i==="lookup"||i==="read"}function Fe(i){return i==="control"||i==="st\
     ateful"||i==="watch"||i==="tracking"||i==="multi"}function K(i){return Be(i)||i==="update"||i==="pop"||i==="other"}var co=/^-(NOPERM|WRONGPASS) /;var De=class{latest=new Map;review(e,t){let n=e.startsWith("-")?co.exec(e)?.[1]:void 0;if(n===void 0)return;let{host:s}=t,r=n==="NOPERM"?t.credentials?.[0]??"de\
     fault":void 0,o=`${s} ${r}`;this.latest.delete(o),this.latest.set(o,{host:s,user:r,at:performance.now()}),this.latest.size>64&&this.latest.delete(this.latest.keys().
@@ -2831,23 +2833,23 @@ data:
     r.ticket<=this.released;r=t[++n])s+=r.bytes;n!==0&&(n===1?t.shift():t.splice(0,n),this.charge(-s.length-n*Ms),this.client.write(s))}refuseReads(e){let{entries:t}=this;
     if(t.some(({ticket:n,reads:s})=>n!==0&&s===0))return!1;this.clear();for(let{bytes:n,ticket:s,reads:r}of t)this.client.write(s===0?n:bt(e,r));return!0}clear(){this.
     charge(-this.bytes),this.entries=[]}charge(e){this.bytes+=e,this.budget.used+=e}};function bt(i,e=1){return`-${i}\r
-    `.repeat(e)}var[Cs,lo,Ls,Rt,uo,po]=[42,36,13,10,32,48],fo=9,ho=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,T=-1,P=-2;function G(i){return`*${i.length}\r
+    `.repeat(e)}var[Cs,lo,Is,Rt,uo,po]=[42,36,13,10,32,48],ho=9,fo=/^[!#-&(-~]+( [!#-&(-~]+)*\r?\n$/,k=-1,P=-2;function G(i){return`*${i.length}\r
     ${i.map(e=>`$${e.length}\r
     ${e}\r
     `).join("")}`}var We=class{bytes=Buffer.alloc(0);count=0;isInline=!1;minSize=0;bounds=[];header=0;scan(e,t){if(this.bytes=e,this.count=0,this.minSize=e.length-t+
     1,this.isInline=e[t]!==Cs,this.isInline)return this.scanInline(t);let n=this.scanHeader(t,Cs),s=this.header;if(n>=0&&s===0)return P;for(;n>=0&&this.count<s&&(n=
-    this.scanHeader(n,lo),!(n<0));){let r=n+this.header;if(r+2>e.length)return this.minSize=r+2-t,T;if(e[r]!==Ls||e[r+1]!==Rt)return P;this.add(n,r),n=r+2}return n}text(e){
+    this.scanHeader(n,lo),!(n<0));){let r=n+this.header;if(r+2>e.length)return this.minSize=r+2-t,k;if(e[r]!==Is||e[r+1]!==Rt)return P;this.add(n,r),n=r+2}return n}text(e){
     return e<this.count?this.bytes.toString("latin1",this.bounds[2*e],this.bounds[2*e+1]):""}texts(){return Array.from({length:this.count},(e,t)=>this.text(t))}add(e,t){
-    this.bounds[2*this.count]=e,this.bounds[2*this.count+++1]=t}scanHeader(e,t){let{bytes:n}=this;if(e===n.length)return T;if(n[e]!==t)return P;let s=e+1,r=0;for(;s<
-    n.length&&n[s]!==Ls;s++){let o=n[s]-po,a=r===0&&s>e+1;if(o<0||o>9||a||s-e>fo)return P;r=10*r+o}return this.header=r,s+2>n.length?T:s>e+1&&n[s+1]===Rt?s+2:P}scanInline(e){
-    let{bytes:t}=this,n=t.indexOf(Rt,e);if(n<0)return T;if(!ho.test(t.toString("latin1",e,n+1)))return P;for(let s=e,r=e;r<=n;r++)t[r]>uo||(r>s&&this.add(s,r),s=r+1);
-    return n+1}};var[mo,yo,Is]=[10,45,48],[St,Ns,Ps,go,Bs]=[1,2,3,4,5],Fs=new Uint8Array(256).fill(St);for(let[i,e]of Object.entries({"$=!":Ns,"*~>":Ps,"%":go,"|":Bs}))for(let t of Buffer.
+    this.bounds[2*this.count]=e,this.bounds[2*this.count+++1]=t}scanHeader(e,t){let{bytes:n}=this;if(e===n.length)return k;if(n[e]!==t)return P;let s=e+1,r=0;for(;s<
+    n.length&&n[s]!==Is;s++){let o=n[s]-po,a=r===0&&s>e+1;if(o<0||o>9||a||s-e>ho)return P;r=10*r+o}return this.header=r,s+2>n.length?k:s>e+1&&n[s+1]===Rt?s+2:P}scanInline(e){
+    let{bytes:t}=this,n=t.indexOf(Rt,e);if(n<0)return k;if(!fo.test(t.toString("latin1",e,n+1)))return P;for(let s=e,r=e;r<=n;r++)t[r]>uo||(r>s&&this.add(s,r),s=r+1);
+    return n+1}};var[mo,yo,Ls]=[10,45,48],[St,Ns,Ps,go,Bs]=[1,2,3,4,5],Fs=new Uint8Array(256).fill(St);for(let[i,e]of Object.entries({"$=!":Ns,"*~>":Ps,"%":go,"|":Bs}))for(let t of Buffer.
     from(i))Fs[t]=e;function Et(i,e){if(!i.startsWith("*"))return i;let t=Buffer.from(i,"latin1"),n=new A,s=i.indexOf(`
     `)+1,r=i.slice(0,s);for(let o=0;s<t.length;o++){let a=n.next(t,s,t.length);if(a<0)return i;r+=e(i.slice(s,a),o),s=a}return r}var A=class{missing=0;payload=0;shape=0;length=0;isNull=!1;get isAtBoundary(){
     return this.missing===0&&this.payload===0}next(e,t,n){for(let s=t;s<n;){if(this.payload>0){let r=Math.min(this.payload,n-s);this.payload-=r,s+=r}else{if(this.shape===
     0&&this.startLine(e[s++]),s=this.readLine(e,s,n),s++===n)break;this.endLine()}if(this.isAtBoundary)return s}return-1}startLine(e){this.missing||=1,this.shape=Fs[e],
-    this.length=0,this.isNull=!1}readLine(e,t,n){let s=t;for(;s<n&&e[s]!==mo;s++){let r=e[s];r===yo?this.isNull=!0:r>=Is&&this.shape!==St&&(this.length=10*this.length+
-    r-Is)}return s}endLine(){let{shape:e,length:t}=this;this.shape=0,e!==Bs&&this.missing--,!(e===St||this.isNull)&&(e===Ns?this.payload=t+2:this.missing+=e===Ps?t:
+    this.length=0,this.isNull=!1}readLine(e,t,n){let s=t;for(;s<n&&e[s]!==mo;s++){let r=e[s];r===yo?this.isNull=!0:r>=Ls&&this.shape!==St&&(this.length=10*this.length+
+    r-Ls)}return s}endLine(){let{shape:e,length:t}=this;this.shape=0,e!==Bs&&this.missing--,!(e===St||this.isNull)&&(e===Ns?this.payload=t+2:this.missing+=e===Ps?t:
     2*t)}};function At(i){return/^([$=]\d+\r\n(txt:)?# \w+\r\n|\*3\r\n\$6\r\nmaster\r\n:|\*5\r\n\$5\r\nslave\r\n)/.test(i)}function Ds(i,{master:e,member:t},n){let s=(d,c)=>`${d}${c.
     length}\r
     ${c}\r
@@ -2858,40 +2860,40 @@ data:
     ${a}${a}:)${t}(?=\r)`),`$1${e}`).replace(new RegExp(`(\\*3\r
     ${a})\\$\\d+\r
     ${e}\r
-    `,"g"),(d,c)=>c+s("$",`${n}`))}var Hs="aUTH";var vo=/^(sentinel|agent)(:|$)/,$e=class{credentials=[];protocol="2";database="0";isUnique=!1;cached;get userAndPassword(){return this.credentials?.length===2?this.
+    `,"g"),(d,c)=>c+s("$",`${n}`))}var Hs="aUTH";var vo=/^(sentinel|agent)(:|$)/,Ue=class{credentials=[];protocol="2";database="0";isUnique=!1;cached;get userAndPassword(){return this.credentials?.length===2?this.
     credentials:void 0}get isMember(){return vo.test(this.credentials?.[0]??"")}get setup(){let{credentials:e,protocol:t,database:n}=this;if(this.cached||this.isUnique||
     !e)return this.cached;let s=[...e.length>0?[[Hs,...e]]:[],["HELLO",t,"SETNAME","relay-shared"],...n==="0"?[]:[["SELECT",n]]];return this.cached={commands:s.map(
     G).join(""),count:s.length},this.cached}update([e="",...t],n){let s=e.toLowerCase();this.cached=void 0,n&&s==="hello"&&(this.credentials=void 0),!n&&(s==="auth"?
     this.credentials=t.length===1?["default",...t]:t:s==="select"?this.database=t[0]:s==="hello"&&this.hello(t))}makeUnique(){this.isUnique=!0,this.cached=void 0}hello([
-    e=this.protocol,...t]){for(this.protocol=e;t.length>0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[bo,Ue,Ro,So,Eo,kt]=[43,45,49,57,42,62],Ao=[...Buffer.from("$*~")],ko=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
-    Vs=512,Tt=192,Ws=16,$s=8192,To=2**20;function wt(i){return i.charCodeAt(0)===Ue&&i.length<Vs&&ko.test(i)}var Ve=class{constructor(e,t){this.deliver=e;this.budget=
-    t}deliver;budget;login=new $e;isTracking=!0;hasSucceeded=!1;hasElements=!1;afterValue;runs=[];runBytes=0;openRun;transaction;unmatched;scanner=new A;run;mayHaveData=!0;keys;editor;unedited="";partStart=0;partHasData=!1;partReads=0;partKeys;addedKeys;get awaitsReply(){
+    e=this.protocol,...t]){for(this.protocol=e;t.length>0;){let n=t.shift()?.toLowerCase();n==="auth"?this.credentials=t.splice(0,2):n==="setname"?t.shift():this.makeUnique()}}};var[bo,$e,Ro,So,Eo,Tt]=[43,45,49,57,42,62],Ao=[...Buffer.from("$*~")],To=/^-(BUSY \w+ is busy running|UNKILLABLE Sorry|NOREPLICAS Not enough good|READONLY You can't write|EXECABORT Transaction discarded|NOAUTH Authentication required)/,
+    Vs=512,kt=192,Ws=16,Us=8192,ko=2**20;function wt(i){return i.charCodeAt(0)===$e&&i.length<Vs&&To.test(i)}var Ve=class{constructor(e,t){this.deliver=e;this.budget=
+    t}deliver;budget;login=new Ue;isTracking=!0;hasSucceeded=!1;hasElements=!1;afterValue;runs=[];runBytes=0;openRun;transaction;unmatched;scanner=new A;run;mayHaveData=!0;keys;editor;unedited="";partStart=0;partHasData=!1;partReads=0;partKeys;addedKeys;get awaitsReply(){
     return this.runs.length>0}get isInsideValue(){return!this.scanner.isAtBoundary}get isIdle(){return this.isTracking&&!this.awaitsReply&&!this.transaction&&!this.
     isInsideValue}get mayQueue(){let e=this.runs.findLast(({kind:t})=>t==="multi"||t==="exec"||t==="discard");return e?e.kind==="multi":this.transaction!==void 0}get hasRoom(){
     return this.isTracking&&(this.runs.length<Ws||this.runBytes<this.budget.allowance)}expect(e,t,n){let{hasRoom:s}=this,r=e==="control"&&!s?"other":e,o=this.runs.at(
-    -1);this.openRun=void 0,this.isTracking&&o&&K(r)&&K(o.kind)&&!(o.keys&&s)?(o.count++,o.keys=void 0,Be(r)||(o.kind="other")):r==="opaque"||r==="feed"||!s||Us(t)&&
-    !this.isIdle?(this.isTracking=!1,r==="discovery"&&n&&(this.unmatched={count:(this.unmatched?.count??0)+1,edit:n})):this.addRun({kind:r,count:1,bytes:Tt+(t?M(t):
-    0),args:t,edit:n,keys:void 0})}expectLookup(e){let{openRun:t}=this,n=M(e);if(!this.isTracking||this.runBytes+n+Tt>this.budget.allowance/2)this.expect("lookup");else if(t?.
-    keys&&t.bytes+n<=$s){for(let s of e)t.keys.push(s);t.count++,t.bytes+=n,this.charge(n)}else this.openRun={kind:"lookup",count:1,bytes:Tt+n,args:void 0,edit:void 0,
+    -1);this.openRun=void 0,this.isTracking&&o&&K(r)&&K(o.kind)&&!(o.keys&&s)?(o.count++,o.keys=void 0,Be(r)||(o.kind="other")):r==="opaque"||r==="feed"||!s||$s(t)&&
+    !this.isIdle?(this.isTracking=!1,r==="discovery"&&n&&(this.unmatched={count:(this.unmatched?.count??0)+1,edit:n})):this.addRun({kind:r,count:1,bytes:kt+(t?M(t):
+    0),args:t,edit:n,keys:void 0})}expectLookup(e){let{openRun:t}=this,n=M(e);if(!this.isTracking||this.runBytes+n+kt>this.budget.allowance/2)this.expect("lookup");else if(t?.
+    keys&&t.bytes+n<=Us){for(let s of e)t.keys.push(s);t.count++,t.bytes+=n,this.charge(n)}else this.openRun={kind:"lookup",count:1,bytes:kt+n,args:void 0,edit:void 0,
     keys:e},this.addRun(this.openRun)}receive(e,t){let{scanner:n}=this;this.openRun=void 0;for(let r=0;r<t;){let o=r,a=n.isAtBoundary,d=n.next(e,o,t);r=d<0?t:d,a&&this.
     startValue(e[o],o+1<r?e[o+1]:void 0);let{run:c,editor:l}=this;c&&d>=0&&--c.count===0&&this.charge(-(this.runs.shift()?.bytes??0)),l?this.edit(l,e,o,r):c&&a&&d>=
     0?this.addReply(c,e,o,d):this.addPart()}this.deliverPart(e,t),this.partStart=0;let{afterValue:s}=this;!s||this.isInsideValue||(this.afterValue=void 0,s())}close(){
     this.isTracking=!1,this.runs.length=0,this.charge(-this.runBytes),this.setUnedited("")}addRun(e){this.runs.push(e),this.charge(e.bytes)}charge(e){this.runBytes+=
-    e,this.budget.used+=e}startValue(e,t){let{runs:n,transaction:s}=this;e===kt&&Us(n[0]?.args)&&this.distrustRuns();let r=e===kt?void 0:n[0];if(this.run=r,this.mayHaveData=
-    !0,this.keys=r?.keys,this.editor=r?.edit,e===kt)return;if(this.hasSucceeded||=e!==Ue,!r){this.isTracking=!1,this.unmatched&&(this.editor=this.editByForm);return}
+    e,this.budget.used+=e}startValue(e,t){let{runs:n,transaction:s}=this;e===Tt&&$s(n[0]?.args)&&this.distrustRuns();let r=e===Tt?void 0:n[0];if(this.run=r,this.mayHaveData=
+    !0,this.keys=r?.keys,this.editor=r?.edit,e===Tt)return;if(this.hasSucceeded||=e!==$e,!r){this.isTracking=!1,this.unmatched&&(this.editor=this.editByForm);return}
     let o=t!==void 0&&t>=Ro&&t<=So;if(r.edit||(this.hasElements=o&&Ao.includes(e)),this.mayHaveData=r.kind==="login"?n.length>1||!this.isTracking:!Fe(r.kind),r.kind===
-    "exec"&&s&&e===Eo){this.keys=o?s.keys:void 0;let{edits:a}=s;a.size>0&&(this.editor=d=>Et(d,(c,l)=>a.get(l)?.(c)??c))}this.observe(r,e===Ue)}observe(e,t){let{kind:n,
+    "exec"&&s&&e===Eo){this.keys=o?s.keys:void 0;let{edits:a}=s;a.size>0&&(this.editor=d=>Et(d,(c,l)=>a.get(l)?.(c)??c))}this.observe(r,e===$e)}observe(e,t){let{kind:n,
     args:s=[]}=e,{transaction:r,login:o}=this;n==="login"&&!r?o.update(s,t):!t&&(n==="login"||n==="stateful"||n==="tracking")&&o.makeUnique(),n==="exec"||n==="disca\
     rd"&&!t?this.transaction=void 0:r?this.queue(r,e,t):n==="multi"&&!t&&(this.transaction={length:0,keys:[],edits:new Map})}queue(e,{kind:t,count:n,keys:s,edit:r},o){
-    if(o||!s)e.keys=void 0;else if(n===1&&e.keys){let a=e.keys.concat(s);e.keys=M(a)<=$s?a:void 0}o||(t==="discovery"&&r&&e.edits.size<Ws&&e.edits.set(e.length,r),e.
+    if(o||!s)e.keys=void 0;else if(n===1&&e.keys){let a=e.keys.concat(s);e.keys=M(a)<=Us?a:void 0}o||(t==="discovery"&&r&&e.edits.size<Ws&&e.edits.set(e.length,r),e.
     length++)}distrustRuns(){this.isTracking=!1;for(let e of this.runs)Object.assign(e,{kind:"other",keys:void 0})}addReply({kind:e},t,n,s){let r=t[n],o=s-n<Vs,a=r===
-    Ue&&o&&wt(t.toString("latin1",n,s)),d=r===bo&&this.transaction&&t.toString("latin1",n,s)===`+QUEUED\r
+    $e&&o&&wt(t.toString("latin1",n,s)),d=r===bo&&this.transaction&&t.toString("latin1",n,s)===`+QUEUED\r
     `;!a&&!d&&this.addData(),this.partReads+=Be(e)&&!this.transaction?1:-1/0}addPart(){this.addData(),this.partReads=-1/0}addData(){let{keys:e}=this;this.mayHaveData&&
     (!this.partHasData||!e?this.partKeys=e:e!==this.addedKeys&&(this.partKeys=this.partKeys?.concat(e)),this.addedKeys=e,this.partHasData=!0)}deliverPart(e,t){let{partStart:n,
     partHasData:s,partReads:r,partKeys:o}=this;this.partHasData=!1,this.partReads=0,this.partKeys=this.addedKeys=void 0,t>n&&this.deliver(e.toString("latin1",n,t),s,
-    Math.max(r,0),o)}edit(e,t,n,s){this.deliverPart(t,n),this.partStart=s;let r=this.unedited+t.toString("latin1",n,s),{isInsideValue:o}=this,a=o&&r.length<=To;if(this.
+    Math.max(r,0),o)}edit(e,t,n,s){this.deliverPart(t,n),this.partStart=s;let r=this.unedited+t.toString("latin1",n,s),{isInsideValue:o}=this,a=o&&r.length<=ko;if(this.
     setUnedited(a?r:""),a)return;this.editor=void 0;let d=o?r:e(r);d!==""&&this.deliver(d,!0,0)}setUnedited(e){this.budget.used+=e.length-this.unedited.length,this.
-    unedited=e}editByForm=e=>{let t=n=>{let{unmatched:s}=this;return!s||!At(n)?n:(--s.count===0&&(this.unmatched=void 0),s.edit(n))};return At(e)?t(e):Et(e,t)}};function Us(i){
+    unedited=e}editByForm=e=>{let t=n=>{let{unmatched:s}=this;return!s||!At(n)?n:(--s.count===0&&(this.unmatched=void 0),s.edit(n))};return At(e)?t(e):Et(e,t)}};function $s(i){
     return i?.some(e=>/^auth$/i.test(e))??!1}var js=require("node:net");var _t=1024,wo=64*1024,xo=15*1024,_o=32,Oo=8,Mo=45,je=class{constructor(e,t,n=64){this.path=e;this.budget=t;this.minDemand=n}path;budget;minDemand;commands=0;groups={
     lookup:new Map,update:new Map};count=0;send(e,t,n,s){let r=this.groups[n].get(t.commands);r||(r={connections:[],demand:0,lastSharer:void 0,isDenied:!1},this.groups[n].
     set(t.commands,r));for(let o of r.connections)if(o.send(e,s))return this.commands++,"sent";return r.isDenied?"denied":(r.lastSharer!==e&&++r.demand>=this.minDemand&&
@@ -2906,34 +2908,34 @@ data:
     t&&!this.wire.socket.destroyed;){let o=r,a=n.isAtBoundary,d=n.next(e,o,t);r=d<0?t:d,this.setupReplies>0?a&&e[o]===Mo?this.failSetup(e.toString("latin1",o,r)):d>=
     0&&this.setupReplies--:s.length===0?this.wire.socket.destroy():(this.collect(e,o,r),d>=0&&this.finishReply())}}failSetup(e){this.isDenied=/^-(WRONGPASS|NOAUTH|NOPERM) /.
     test(e),this.wire.socket.destroy()}collect(e,t,n){let{reply:s}=this,r=Math.max(_t*2,Math.min(wo,this.budget.allowance)),o=s!==void 0&&s.length+n-t<=r;this.reply=
-    o?s+e.toString("latin1",t,n):void 0}finishReply(){let{reply:e}=this;this.reply="",this.unansweredBytes-=this.sizes.shift(),this.sharers.shift()?.sharedReply(e)}};var Co=16,Lo=1e3,Io=4096,No=128,Po=G(["ROLE"]),Bo=/^\*3\r\n\$6\r\nmaster\r\n:(\d+)\r\n/,h=new We,qe=class{constructor(e,t){this.session=e;this.services=t;this.replies=
+    o?s+e.toString("latin1",t,n):void 0}finishReply(){let{reply:e}=this;this.reply="",this.unansweredBytes-=this.sizes.shift(),this.sharers.shift()?.sharedReply(e)}};var Co=16,Io=1e3,Lo=4096,No=128,Po=G(["ROLE"]),Bo=/^\*3\r\n\$6\r\nmaster\r\n:(\d+)\r\n/,f=new We,qe=class{constructor(e,t){this.session=e;this.services=t;this.replies=
     new Ve(e.deliver,t.budget)}session;services;replies;sharedRequest;sharedKeys;ownCommands=0;largeRequest;replicasOfUpdates=1/0;counting;endsWithPop=!1;isRoleDenied=!1;get isWaiting(){
     return this.sharedRequest!==void 0||this.counting instanceof AbortController}cancel(){this.counting instanceof AbortController&&this.counting.abort()}tick(){this.
     ownCommands||=1}route(e,t){if(this.isWaiting)return this.ownCommands=Math.max(this.ownCommands,Co),0;let n=typeof this.counting=="number"?this.sendCountedWait(e,
-    this.counting):this.replyWithTerms(e),s=n;for(;s<e.length;)if(this.largeRequest)s=this.skipLargeRequest(this.largeRequest,e,s);else{let r=h.scan(e,s),o=this.forwardableKind(
-    r,t);if(!o)break;if(s===0&&r===e.length&&this.share(o,e))return r;this.expect(o),r>=0?s=r:h.isInline&&r!==T?s=e.indexOf(`
+    this.counting):this.replyWithTerms(e),s=n;for(;s<e.length;)if(this.largeRequest)s=this.skipLargeRequest(this.largeRequest,e,s);else{let r=f.scan(e,s),o=this.forwardableKind(
+    r,t);if(!o)break;if(s===0&&r===e.length&&this.share(o,e))return r;this.expect(o),r>=0?s=r:f.isInline&&r!==k?s=e.indexOf(`
     `,s)+1:this.largeRequest=new A}return s>n&&this.sendOwn(s-n===e.length?e:e.subarray(n,s)),s}sharedReply(e){if(this.replies.isInsideValue){this.replies.afterValue=
-    ()=>this.sharedReply(e);return}let{session:t,sharedKeys:n}=this,s=this.sharedRequest;this.sharedRequest=void 0,(!e||e.length>Io)&&(this.ownCommands=Lo),e?t.deliver(
+    ()=>this.sharedReply(e);return}let{session:t,sharedKeys:n}=this,s=this.sharedRequest;this.sharedRequest=void 0,(!e||e.length>Lo)&&(this.ownCommands=Io),e?t.deliver(
     e,!wt(e),n?1:0,n):n?(this.replies.expectLookup(n),t.send(s)):t.abort(),t.resume()}sendOwn(e){let{session:t,replies:n}=this,s=this.endsWithPop&&!this.isRoleDenied&&
     n.hasRoom&&!n.mayQueue;this.endsWithPop=!1,s&&n.expect("discovery",void 0,this.takeOffset),t.send(s?e.toString("latin1")+Po:e)}takeOffset=e=>{let t=Bo.exec(e)?.[1];
     return t!==void 0&&this.replies.hasElements&&this.session.noteWrite(Number(t)),this.isRoleDenied||=e.startsWith("-NOPERM"),""};replyWithTerms(e){let{session:t,replies:n}=this;
-    if(t.isAdmitted||t.isBlocked||!n.isIdle||!n.hasSucceeded)return 0;let s=0;for(let r=h.scan(e,0);r>=0&&r<=No&&this.services.commands.kindOf(h)==="term";r=h.scan(
+    if(t.isAdmitted||t.isBlocked||!n.isIdle||!n.hasSucceeded)return 0;let s=0;for(let r=f.scan(e,0);r>=0&&r<=No&&this.services.commands.kindOf(f)==="term";r=f.scan(
     e,s))s=r,t.deliver(`+${this.services.term()??""}\r
-    `,!1,0);return s}forwardableKind(e,t){if(e===T&&h.minSize<=t)return;let{commands:n}=this.services,s=e>=0?n.kindOf(h):Fo(n,e);if(this.session.isAdmitted)return s===
+    `,!1,0);return s}forwardableKind(e,t){if(e===k&&f.minSize<=t)return;let{commands:n}=this.services,s=e>=0?n.kindOf(f):Fo(n,e);if(this.session.isAdmitted)return s===
     "wait"&&this.startsCounting()?void 0:s;if(!xs(s))return s;this.session.needsAdmission()}skipLargeRequest(e,t,n){let s=e.next(t,n,t.length);return s<0?t.length:(this.
-    largeRequest=void 0,s)}share(e,t){let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||h.isInline||t.length>_t)return!1;
+    largeRequest=void 0,s)}share(e,t){let{replies:n}=this;if(e!=="lookup"&&e!=="update"||this.ownCommands>0||!n.isIdle||!n.hasSucceeded||f.isInline||t.length>_t)return!1;
     let{setup:s}=n.login;if(!s)return!1;let r=t.toString("latin1"),o=this.services.shared.send(this,s,e,r);return o==="denied"&&n.login.makeUnique(),o!=="sent"?!1:(this.
-    sharedRequest=r,this.sharedKeys=e==="lookup"?this.services.commands.keysOf(h):void 0,e==="update"&&(this.replicasOfUpdates=0),!0)}startsCounting(){if(this.replies.
-    login.makeUnique(),/^waitaof$/i.test(h.text(0))&&h.text(1)!=="0"&&this.services.needsServerFsync(),this.replicasOfUpdates===1/0||!this.replies.isTracking||this.
-    replies.mayQueue)return!1;let e=performance.now();return this.counting=new AbortController,this.services.countReplicas(h.texts(),this.counting.signal).then(t=>{
-    this.replicasOfUpdates=t,this.counting=performance.now()-e,this.session.resume()}),!0}sendCountedWait(e,t){let n=h.scan(e,0),s=h.texts(),r=s.pop(),o=/^[1-9]\d{0,9}$/.
+    sharedRequest=r,this.sharedKeys=e==="lookup"?this.services.commands.keysOf(f):void 0,e==="update"&&(this.replicasOfUpdates=0),!0)}startsCounting(){if(this.replies.
+    login.makeUnique(),/^waitaof$/i.test(f.text(0))&&f.text(1)!=="0"&&this.services.needsServerFsync(),this.replicasOfUpdates===1/0||!this.replies.isTracking||this.
+    replies.mayQueue)return!1;let e=performance.now();return this.counting=new AbortController,this.services.countReplicas(f.texts(),this.counting.signal).then(t=>{
+    this.replicasOfUpdates=t,this.counting=performance.now()-e,this.session.resume()}),!0}sendCountedWait(e,t){let n=f.scan(e,0),s=f.texts(),r=s.pop(),o=/^[1-9]\d{0,9}$/.
     test(r)?`${Math.max(1,Math.round(Number(r)-t))}`:r;return this.counting=void 0,this.expect("wait"),this.session.send(G([...s,o])),n}expect(e){let{replies:t}=this;
-    this.ownCommands>0&&this.ownCommands--,this.endsWithPop=e==="pop",e==="feed"&&t.isIdle&&this.session.leave();let n=e==="lookup"?this.services.commands.keysOf(h):
-    void 0;n?t.expectLookup(n):t.expect(e,e==="login"?h.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.services;if(e==="discovery")return s=>Ds(s,t,
+    this.ownCommands>0&&this.ownCommands--,this.endsWithPop=e==="pop",e==="feed"&&t.isIdle&&this.session.leave();let n=e==="lookup"?this.services.commands.keysOf(f):
+    void 0;n?t.expectLookup(n):t.expect(e,e==="login"?f.texts():void 0,this.editorOf(e))}editorOf(e){let{ports:t}=this.services;if(e==="discovery")return s=>Ds(s,t,
     this.replies.login.isMember?t.master:t.read);if(e!=="wait")return;let n=this.replicasOfUpdates;return s=>s.replace(/(?<=:)\d+(?=\r\n$)/,r=>`${Math.min(Number(r),
-    n)}`)}};function Fo(i,e){return e===T&&h.count>0&&K(i.kindOf(h))?"other":"opaque"}function qs(i,e){for(let t=0;t<e.length;){let n=t===0;if(t=h.scan(e,t),t<0)return!0;
-    let s=i.kindOf(h);if(s==="exec"?n:s!=="lookup"&&!Fe(s))return!0}return!1}function Ks(i){let e=0;for(let t=0;t>=0&&t<i.length;)t=h.scan(i,t),t>=0&&e++;return Math.
-    max(e,1)}var X=500,Do=5e3/X,Ho=1e4/X,Wo=64*1024,$o=10,Ot=Buffer.alloc(0),Ye=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new O(n.budget,e,{data:(s,r)=>this.
+    n)}`)}};function Fo(i,e){return e===k&&f.count>0&&K(i.kindOf(f))?"other":"opaque"}function qs(i,e){for(let t=0;t<e.length;){let n=t===0;if(t=f.scan(e,t),t<0)return!0;
+    let s=i.kindOf(f);if(s==="exec"?n:s!=="lookup"&&!Fe(s))return!0}return!1}function Ks(i){let e=0;for(let t=0;t>=0&&t<i.length;)t=f.scan(i,t),t>=0&&e++;return Math.
+    max(e,1)}var X=500,Do=5e3/X,Ho=1e4/X,Wo=64*1024,Uo=10,Ot=Buffer.alloc(0),Ye=class{constructor(e,t,n){this.port=t;this.services=n;this.client=new O(n.budget,e,{data:(s,r)=>this.
     receive(s,r),drained:()=>this.settle()}),this.outbox=new He(this.client,n.budget),this.router=new qe(this,n),this.server=this.dial(),this.client.socket.once("en\
     d",()=>this.endRequests()).once("close",()=>this.endRequests())}port;services;admission="none";client;server;outbox;router;unread=Ot;refusal;isSubmitted=!1;isSuspended=!1;requestsEnded=!1;repliesEnded=!1;isClosed=!1;ticks=0;lastRequestTick=0;lingeredTicks=0;get isAdmitted(){
     return this.admission==="granted"}get isBlocked(){return this.client.isBlocked}get credentials(){return this.router.replies.login.userAndPassword}get hasLoggedIn(){
@@ -2950,7 +2952,7 @@ data:
     noteWrite(this,e)}resume(){this.unread.length>0&&!this.isSubmitted&&(this.isSubmitted=!0,this.isAdmitted?this.services.relay.submit(this.forward,this.mayWrite):
     this.forward()),this.settle()}dial(){let{budget:e,openServer:t}=this.services,n=new O(e,t,{data:(o,a)=>{this.router.replies.receive(o,a),this.settle()},drained:()=>this.
     resume()}),s=()=>{this.repliesEnded=!0,this.settle()},r=()=>{this.isClosed||(this.server=this.dial())};return n.socket.once("connect",()=>this.resume()).once("e\
-    nd",s),n.socket.once("error",({code:o})=>o==="EAGAIN"?setTimeout(r,$o):s()),n}receive(e,t){if(this.isClosed)return;this.lastRequestTick=this.ticks;let{unread:n}=this,
+    nd",s),n.socket.once("error",({code:o})=>o==="EAGAIN"?setTimeout(r,Uo):s()),n}receive(e,t){if(this.isClosed)return;this.lastRequestTick=this.ticks;let{unread:n}=this,
     s=e.subarray(0,t),r=n.length>0?Buffer.concat([n,s]):s;this.setUnread(r),this.resume(),this.unread===r&&(this.unread=vt(r))}setUnread(e){this.services.budget.used+=
     e.length-this.unread.length,this.unread=e}endRequests(){this.requestsEnded=!0,this.router.cancel(),this.resume()}get canForward(){let{server:e}=this;return!e.socket.
     pending&&!e.isBlocked&&!this.repliesEnded&&!this.isSuspended&&this.admission!=="requested"&&this.refusal===void 0}get maxUnread(){return Math.max(Ee,Math.min(Wo,
@@ -2962,30 +2964,30 @@ data:
     if(e.isBroken&&e.socket.destroy(),this.isClosed){e.socket.destroyed&&this.services.ended(this);return}let o=this.isSubmitted||s.isWaiting||!this.canForward;e.pause(
     o&&r.length>0&&r.length>=this.maxUnread);let a=n.bytes+e.queued;t.pause(e.isBlocked||a>0&&a+Ee>this.services.budget.allowance),this.refusal!==void 0&&!s.replies.
     awaitsReply?(n.add({bytes:bt(this.refusal,Ks(r)),ticket:0,reads:0}),this.close()):this.repliesEnded?n.isEmpty&&(!s.isWaiting||s.replies.isInsideValue)&&this.close():
-    this.requestsEnded&&(!o||r.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};var Uo=6e4;async function Xs(i,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:r}=i;await rs(i.host??"127.0.0.1");let o=new Ne(e),a=()=>JSON.parse((0,Mt.readFileSync)(
+    this.requestsEnded&&(!o||r.length===0&&!s.isWaiting)&&t.socket.writable&&t.socket.end()}};var $o=6e4;async function Xs(i,e){let{serverSocket:t,ports:n,accessFile:s,maxConnections:r}=i;await rs(i.host??"127.0.0.1");let o=new Ne(e),a=()=>JSON.parse((0,Mt.readFileSync)(
     s,"utf8")),d=()=>{try{return(0,Mt.readFileSync)(i.termFile,"utf8")}catch{return}},c=new Ys.EventEmitter,l=new ye(i.aofDir,()=>c.emit("change"),({message:u})=>e(
-    {event:"fsync-failed",message:`No write is confirmed until the master changes: ${u}.`})),p=new fe(u=>_(t,u),i.engine==="valkey"),f=u=>({host:u,port:n.read,ip:i.
-    ipOf?.(u)}),m=Xn(i.engine??"redis",i.hasIoThreads??!1),b=new Ie({now:()=>performance.now(),after:(u,g)=>setTimeout(g,u).unref(),defer:setImmediate,access:a,connect:()=>new ge(
-    t,a(),p),askPeer:(u,g)=>{ns(f(u),a).then(g)},file:l,requestAcks:u=>p.request(u),term:d,reportsKeysInOrder:m<1/0,watchKeys:(u,g)=>new me(_(t,u),m,g),connectWitness:u=>new be(
-    ()=>mt(f(u),a())),maxStaleMs:i.maxStaleMs??0,report:o}),R=new Set,B=new Se(i.bufferBytes),Ge=new je(t,B,i.sharingDemand),Ct=new Pe,Qs=Gn(()=>_(t,a()),Ct),Xe,Lt=new De,
-    Js={relay:b,denials:Lt,budget:B,commands:Ct,openServer:u=>(0,Gs.connect)({path:t,allowHalfOpen:!0,onread:u}),ports:n,shared:Ge,countReplicas:(u,g)=>ss(t,a,u,g),
-    needsServerFsync:()=>l.pause(Uo),term:d,loginOverdue:async u=>{Xe??=pe(_(t),["PING"]).then(g=>g.kind==="denied"&&g.message.startsWith("NOAUTH")),!(!await Xe||u.
+    {event:"fsync-failed",message:`No write is confirmed until the master changes: ${u}.`})),p=new he(u=>_(t,u),i.engine==="valkey"),h=u=>({host:u,port:n.read,ip:i.
+    ipOf?.(u)}),m=Xn(i.engine??"redis",i.hasIoThreads??!1),b=new Le({now:()=>performance.now(),after:(u,g)=>setTimeout(g,u).unref(),defer:setImmediate,access:a,connect:()=>new ge(
+    t,a(),p),askPeer:(u,g)=>{ns(h(u),a).then(g)},file:l,requestAcks:u=>p.request(u),term:d,reportsKeysInOrder:m<1/0,watchKeys:(u,g)=>new me(_(t,u),m,g),connectWitness:u=>new be(
+    ()=>mt(h(u),a())),maxStaleMs:i.maxStaleMs??0,report:o}),R=new Set,B=new Se(i.bufferBytes),Ge=new je(t,B,i.sharingDemand),Ct=new Pe,Qs=Gn(()=>_(t,a()),Ct),Xe,It=new De,
+    Js={relay:b,denials:It,budget:B,commands:Ct,openServer:u=>(0,Gs.connect)({path:t,allowHalfOpen:!0,onread:u}),ports:n,shared:Ge,countReplicas:(u,g)=>ss(t,a,u,g),
+    needsServerFsync:()=>l.pause($o),term:d,loginOverdue:async u=>{Xe??=pe(_(t),["PING"]).then(g=>g.kind==="denied"&&g.message.startsWith("NOAUTH")),!(!await Xe||u.
     hasLoggedIn)&&(u.refuse("NOAUTH Authentication required."),o.closed("no-login",1,"a client did not log in within 10 s"))},stoppedReading:()=>o.closed("not-readi\
-    ng",1,"the server dropped a client that does not read its replies"),ended:u=>R.delete(u)},Zs=(u,g)=>{b.prepare();let It=new Ye(u,g,Js);if(R.add(It),R.size<=r)return;
-    It.refuse("ERR max number of clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${r} clients. Raise resources.gateway.memory`)},ei=await Promise.
+    ng",1,"the server dropped a client that does not read its replies"),ended:u=>R.delete(u)},Zs=(u,g)=>{b.prepare();let Lt=new Ye(u,g,Js);if(R.add(Lt),R.size<=r)return;
+    Lt.refuse("ERR max number of clients reached"),o.closed("connection-limit",1,`the gateway has memory for only ${r} clients. Raise resources.gateway.memory`)},ei=await Promise.
     all(["master","read"].map(u=>cs(n[u],i,g=>Zs(g,u)))),ti=setInterval(()=>{Xe=void 0,Ge.tick();for(let u of R)u.tick()},X).unref();return{drain:()=>new Promise(u=>b.
-    drain(u)),refused:()=>o.refused,hosts:()=>Dn([...R].map(({connection:u})=>u)),denials:()=>Lt.list(),revoke:u=>Os(R,u),fsyncs:()=>l.replacesServerFsync,fsyncEvents:c,
-    metrics:()=>[k("relay_connections","Open client connections.",R.size),k("relay_held_bytes","Bytes of buffered requests and replies.",B.used),k("relay_unconfirme\
-    d_seconds","Time since the oldest unconfirmed reply arrived.",b.waitedMs/1e3),k("relay_fsyncs","Whether the relay fsyncs the master's file instead of the server\
+    drain(u)),refused:()=>o.refused,hosts:()=>Dn([...R].map(({connection:u})=>u)),denials:()=>It.list(),revoke:u=>Os(R,u),fsyncs:()=>l.replacesServerFsync,fsyncEvents:c,
+    metrics:()=>[T("relay_connections","Open client connections.",R.size),T("relay_held_bytes","Bytes of buffered requests and replies.",B.used),T("relay_unconfirme\
+    d_seconds","Time since the oldest unconfirmed reply arrived.",b.waitedMs/1e3),T("relay_fsyncs","Whether the relay fsyncs the master's file instead of the server\
     .",Number(l.replacesServerFsync)),w("relay_shared_commands_total","Commands that were sent on a server connection that several clients share.",Ge.commands),...o.
-    metrics],close:()=>{clearInterval(ti),Qs();for(let u of ei)u.close();b.close(),p.close();for(let u of R)u.close()}}}async function Ko(){process.once("SIGTERM",()=>process.exit(0));let i=Bn(process.env),e=await Mn(i),t=i.isDurable?await Xs(Go(i),te("gateway")):void 0,n=()=>[...Ln(
-    e),...t?.metrics()??[]],s=r=>t&&r.path===Wt?t.drain().then(()=>({status:200,body:"drained"})):t&&r.path===$t?et(t.hosts()):t&&r.path===qt?et(t.denials()):t&&r.path===
-    jt?(0,zs.json)(r.request).then(o=>t.revoke(o)).then(()=>({status:200,body:"closed"}),()=>({status:400,body:"the body must be a list of logins"})):t&&r.path===Ut?
+    metrics],close:()=>{clearInterval(ti),Qs();for(let u of ei)u.close();b.close(),p.close();for(let u of R)u.close()}}}async function Ko(){process.once("SIGTERM",()=>process.exit(0));let i=Bn(process.env),e=await Mn(i),t=i.isDurable?await Xs(Go(i),te("gateway")):void 0,n=()=>[...In(
+    e),...t?.metrics()??[]],s=r=>t&&r.path===Wt?t.drain().then(()=>({status:200,body:"drained"})):t&&r.path===Ut?et(t.hosts()):t&&r.path===qt?et(t.denials()):t&&r.path===
+    jt?(0,zs.json)(r.request).then(o=>t.revoke(o)).then(()=>({status:200,body:"closed"}),()=>({status:400,body:"the body must be a list of logins"})):t&&r.path===$t?
     Yo(r,t,()=>t.refused()+Cn(e)):{status:404,body:"not found"};await on({port:Bt,host:i.bind,get:{"/livez":()=>an(),"/metrics":()=>dn(pn("redis_sentinel_gateway_",
     n()))},post:s})}function Yo({response:i},e,t){let n=t(),s=()=>{i.write(`${t()>n?"!":""}${e.fsyncs()?"f":"."}`),n=t()},r=setInterval(s,1e3);e.fsyncEvents.on("cha\
     nge",s),i.once("close",()=>{clearInterval(r),e.fsyncEvents.off("change",s)}),s()}function Go(i){let{bind:e,runDir:t,dataDir:n,engine:s,maxStaleMs:r,hasIoThreads:o,
     bufferBytes:a,relayConnections:d,tls:c}=i,l=i.front?.members;return{serverSocket:(0,z.join)(t,Ht),host:e,ports:{master:6379,read:Q,member:Pt},accessFile:(0,z.join)(
-    t,Ft),termFile:(0,z.join)(t,Dt),aofDir:(0,z.join)(n,"redis",Yt),engine:s,maxStaleMs:r,hasIoThreads:o,ipOf:p=>{let f=l&&ne({...l,runDir:t});return f&&se(l,f).get(
+    t,Ft),termFile:(0,z.join)(t,Dt),aofDir:(0,z.join)(n,"redis",Yt),engine:s,maxStaleMs:r,hasIoThreads:o,ipOf:p=>{let h=l&&ne({...l,runDir:t});return h&&se(l,h).get(
     p)},bufferBytes:a,maxConnections:d,tls:c&&oe(c,t)}}Ko().catch(i=>{console.error(i.message),process.exit(2)});
 immutable: true
 ---

@@ -853,9 +853,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-edb7a43b
-      ConfigMap/shard-a-agent-3e73ce18
-      ConfigMap/shard-a-agent-932740ce
+      ConfigMap/shard-a-agent-9dfa4dd4
+      ConfigMap/shard-a-agent-1360e6de
+      ConfigMap/shard-a-agent-949808e8
       ConfigMap/shard-a-auth-41ac2418
       ConfigMap/shard-a-config-4b788905
       ConfigMap/shard-a-internal-auth-41ac2418
@@ -967,7 +967,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: shard-a-884d2204
+        cdk8s-redis-sentinel/revision: shard-a-21c13bd3
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -1264,11 +1264,11 @@ spec:
               - configMap:
                   name: shard-a-config-4b788905
               - configMap:
-                  name: shard-a-agent-edb7a43b
+                  name: shard-a-agent-9dfa4dd4
               - configMap:
-                  name: shard-a-agent-3e73ce18
+                  name: shard-a-agent-1360e6de
               - configMap:
-                  name: shard-a-agent-932740ce
+                  name: shard-a-agent-949808e8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -2354,9 +2354,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-edb7a43b
-      ConfigMap/shard-b-agent-3e73ce18
-      ConfigMap/shard-b-agent-932740ce
+      ConfigMap/shard-b-agent-9dfa4dd4
+      ConfigMap/shard-b-agent-1360e6de
+      ConfigMap/shard-b-agent-949808e8
       ConfigMap/shard-b-auth-41ac2418
       ConfigMap/shard-b-config-4b788905
       ConfigMap/shard-b-internal-auth-41ac2418
@@ -2468,7 +2468,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: shard-b-d32ada66
+        cdk8s-redis-sentinel/revision: shard-b-6ad2e305
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -2765,11 +2765,11 @@ spec:
               - configMap:
                   name: shard-b-config-4b788905
               - configMap:
-                  name: shard-b-agent-edb7a43b
+                  name: shard-b-agent-9dfa4dd4
               - configMap:
-                  name: shard-b-agent-3e73ce18
+                  name: shard-b-agent-1360e6de
               - configMap:
-                  name: shard-b-agent-932740ce
+                  name: shard-b-agent-949808e8
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -3855,9 +3855,9 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-edb7a43b
-      ConfigMap/shard-c-agent-3e73ce18
-      ConfigMap/shard-c-agent-932740ce
+      ConfigMap/shard-c-agent-9dfa4dd4
+      ConfigMap/shard-c-agent-1360e6de
+      ConfigMap/shard-c-agent-949808e8
       ConfigMap/shard-c-auth-41ac2418
       ConfigMap/shard-c-config-4b788905
       ConfigMap/shard-c-internal-auth-41ac2418
@@ -3969,7 +3969,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: shard-c-dce16986
+        cdk8s-redis-sentinel/revision: shard-c-63c1173b
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -4266,11 +4266,11 @@ spec:
               - configMap:
                   name: shard-c-config-4b788905
               - configMap:
-                  name: shard-c-agent-edb7a43b
+                  name: shard-c-agent-9dfa4dd4
               - configMap:
-                  name: shard-c-agent-3e73ce18
+                  name: shard-c-agent-1360e6de
               - configMap:
-                  name: shard-c-agent-932740ce
+                  name: shard-c-agent-949808e8
         - name: internal-auth
           secret:
             defaultMode: 288
