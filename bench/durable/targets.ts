@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { REDIS_PORT } from '../../src/contract/ports.js';
-import type { Profile } from '../../src/index.js';
+import { Profile } from '../../src/index.js';
 import { synthesizeWith } from '../../test/support/checkout.js';
 import { freePort } from '../../test/support/free-port.js';
 import { Machines } from '../../test/support/machines/machines.js';
@@ -80,7 +80,7 @@ export async function startTopology(checkout: string, name: string, engine: stri
   await rehearsal.healthy();
   const { addressOf, password, tls } = rehearsal.endpoints;
   const cleanup = new DisposableStack();
-  const props = { profile: profile as Profile };
+  const props = { profile: Profile[profile.toUpperCase() as 'DURABLE' | 'ASYNC' | 'CACHE'] };
   const proxy = route ? await startProxy(route, props, rehearsal, (close) => cleanup.defer(close)) : undefined;
   const master = async () => ({ host: addressOf(await rehearsal.healthy()), port: REDIS_PORT });
   const links = rehearsal.servers.map((to) => ({ from: rehearsal.servers.filter((pod) => pod !== to), to }));

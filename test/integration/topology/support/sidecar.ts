@@ -117,7 +117,7 @@ export class RehearsedSidecar {
       NAMESPACE: 'caches',
       MASTER_PORT: String(PORTS.master),
       READ_PORT: String(PORTS.read),
-      CLIENTS: '100',
+      CLIENTS: '1000',
     };
   }
 
