@@ -80,9 +80,11 @@ export const KNOWN_BUGS = {
     matches: after(/^XREADGROUP /, / deliveries$/),
   },
   'entries-read': {
-    change: "A group's count of read entries, after `XGROUP SETID … ENTRIESREAD`",
+    change: "A group's count of read entries, after `XGROUP SETID … ENTRIESREAD`. On Redis 7.2, after any read",
     effect: '`XINFO GROUPS` reports another lag',
-    matches: after(/^X(READGROUP|CLAIM) /, / counters$/),
+    matches: (found) =>
+      after(/^X(READGROUP|CLAIM) /, / counters$/)(found) ||
+      (found.item.endsWith(' counters') && /^expected (.*\[)\d+(\].*), found \1null\2$/.test(found.description)),
   },
   consumers: {
     change: 'A consumer that a read or claim creates without giving it an entry',
@@ -98,6 +100,11 @@ export const KNOWN_BUGS = {
     change: 'A trim with `MINID ~`, and `DELREF` or `ACKED`',
     effect: 'Some trimmed entries return',
     matches: after(/^X(TRIM|ADD) (?=.* ~ )(?=.* (DELREF|ACKED))/),
+  },
+  'acked-trim': {
+    change: 'A trim with `ACKED`, when the files are loaded',
+    effect: 'Other acknowledged entries are trimmed',
+    matches: inFiles(/^X(TRIM|ADD) .* ACKED/, /^db\d+ stream:\d+$/),
   },
   sort: {
     change: '`SORT … BY … ALPHA STORE`, if weights are equal or missing',
