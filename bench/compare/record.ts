@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import { join } from 'node:path';
 import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
+import type { RelayTrial } from '../durable/tables.js';
 import type { WorkloadTrial } from './ordinary/table.js';
 import type { System } from './systems.js';
 
@@ -9,6 +10,7 @@ import type { System } from './systems.js';
 interface Records {
   readonly comparison: ComparisonTrial;
   readonly 'ordinary-days': WorkloadTrial;
+  readonly relay: RelayTrial;
 }
 
 /** The result of one trial. Each part of the comparison sets its own fields. CPU and memory are sums over all pods. */
@@ -51,7 +53,11 @@ export type ComparisonTrial = TrialFigures & TrialConditions;
 export type ReportTrial = (system: System, rehearsal: Rehearsal, figures: TrialFigures) => void;
 
 /** @param version the version of Redis */
-export function conditionsNow(part: string, { name, commit }: System, version: string): TrialConditions {
+export function conditionsNow(
+  part: string,
+  { name, commit }: Pick<System, 'name' | 'commit'>,
+  version: string,
+): TrialConditions {
   return {
     part,
     system: name,

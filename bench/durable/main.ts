@@ -1,5 +1,5 @@
 // TMPDIR=/dev/shm node bench/run.ts bench/durable [PART...] [--baseline FOLDER] [--targets plain,durable] [--engine redis]
-//                                                  [--rounds 3] [--seconds 2]
+//                                                  [--rounds 3] [--seconds 2] [--record]
 //   Measures the targets in turns, and prints the medians of the rounds. Each round's figures go to stderr.
 //   PART        `fsyncs` or `round-trips` counts the steps that a command waits for. `5/1` measures latency and throughput
 //               with 5 ms per fsync and a round trip of 1 ms between the pods. With `0/0`, the CPU is the limit.
@@ -7,18 +7,24 @@
 //               `operations` times reads, new connections, pops and messages beside writers, with the delays of `5/1`.
 //   --targets   Profiles, `plain` for plain Sentinel, `waitaof` for plain Sentinel with `appendfsync always` and clients that
 //               send `WAIT` and `WAITAOF`, and `bare` for one server with `appendfsync always`. `stale` is `durable` with
-//               `maxReadStaleness`. `tls` is `durable` with TLS, and works only for `shapes`.
+//               `maxReadStaleness`. `tls` and `async-tls` are `durable` and `async` with TLS, and work only for `shapes`.
 //               After a profile, `+sidecar` or `+service` sends the clients through that proxy, which needs HAProxy.
 //   --baseline  Adds `durable` from another checkout, and the median ratio of the two within a round. Both checkouts must be
 //               built. If the machine's speed varies, use many short rounds: `0/0 --rounds 60 --seconds 0.2`.
+//   --record    Adds the rounds of `operations` and `shapes` to bench/records/relay.jsonl, and updates their pages.
 //   It needs root and `sh tools/prerequisites.sh machines`. With TMPDIR in memory, an fsync takes only the injected time.
+import { writeFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
 import { markdownTable, median } from '../../test/e2e/cluster/support/figures.js';
 import { shuffled } from '../../test/e2e/cluster/support/random.js';
+import { read } from '../../test/repository/docs/support/pages.js';
+import { testedCommit } from '../../test/support/commit.js';
+import { addToRecord, conditionsNow, readRecord } from '../compare/record.js';
 import { besideWorkers, type Destination, runLoad } from './load.js';
 import { measureOperations } from './operations.js';
 import { measureShapes } from './shapes.js';
+import { type RelayTrial, relayPages } from './tables.js';
 import { type Delays, startBareServer, startTopology, type Target } from './targets.js';
 
 /** To count steps, each is made so slow that nothing else matters. */
@@ -28,6 +34,12 @@ const BASELINE = 'durable (baseline)';
 const DEFAULT_PARTS = ['fsyncs', 'round-trips', '0/0', '1/1', '5/1'];
 
 type Figures = Readonly<Record<string, number>>;
+
+/** The figures of one target in one round. */
+interface Result {
+  readonly name: string;
+  readonly figures: Figures;
+}
 
 interface Part extends Delays {
   readonly title: string;
@@ -42,11 +54,13 @@ export async function main(args: readonly string[]): Promise<number> {
     engine: option('redis'),
     rounds: option('3'),
     seconds: option('2'),
-  };
+    record: { type: 'boolean' },
+  } as const;
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
   const { baseline, engine } = values;
+  if (values.record && engine !== 'redis') throw new Error('The record is for Redis. Remove --engine or --record.');
   const seconds = Number(values.seconds);
-  const parts = (positionals.length > 0 ? positionals : DEFAULT_PARTS).map(parsePart);
+  const parts = new Map((positionals.length > 0 ? positionals : DEFAULT_PARTS).map((name) => [name, parsePart(name)]));
   const targets = new Map<string, Target>();
   try {
     for (const target of values.targets.split(',')) {
@@ -57,7 +71,10 @@ export async function main(args: readonly string[]): Promise<number> {
     // This warms up the JIT compilers.
     const warmUp = positionals.includes('shapes') ? measureShapes : measureSpeed;
     for (const { endpoint } of targets.values()) await warmUp(await endpoint(), WARM_UP_SECONDS);
-    for (const part of parts) await runPart(part, targets, Number(values.rounds), seconds);
+    for (const [name, part] of parts) {
+      const results = await runPart(part, targets, Number(values.rounds), seconds);
+      if (values.record) record(name, results, targets);
+    }
     return 0;
   } finally {
     await Promise.all([...targets.values()].map((target) => target.close()));
@@ -76,7 +93,7 @@ function parsePart(name: string): Part {
 }
 
 async function runPart(part: Part, targets: ReadonlyMap<string, Target>, rounds: number, seconds: number) {
-  const results: { readonly name: string; readonly figures: Figures }[] = [];
+  const results: Result[] = [];
   for (const target of targets.values()) await target.delay(part);
   for (let round = 1; round <= rounds; round++) {
     for (const [name, { endpoint }] of shuffled([...targets], round)) {
@@ -99,6 +116,17 @@ async function runPart(part: Part, targets: ReadonlyMap<string, Target>, rounds:
   console.log(
     `${markdownTable([part.title, ...columns], rows).join('\n')}\nload average ${loadavg()[0]?.toFixed(1)}\n`,
   );
+  return results;
+}
+
+function record(part: string, results: readonly Result[], targets: ReadonlyMap<string, Target>): void {
+  const commit = testedCommit('.');
+  const trials = results.flatMap(({ name, figures }): RelayTrial[] => {
+    const version = targets.get(name)?.version;
+    return version && name !== BASELINE ? [{ ...conditionsNow(part, { name, commit }, version), figures }] : [];
+  });
+  addToRecord('relay', trials);
+  for (const [page, text] of relayPages(readRecord('relay'), read)) writeFileSync(page, text);
 }
 
 async function countSteps(endpoint: Destination, seconds: number): Promise<Figures> {

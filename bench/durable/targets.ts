@@ -25,6 +25,8 @@ export interface Delays {
 
 /** A server or a topology to measure. */
 export interface Target {
+  /** The engine's version. Undefined for a bare server. */
+  readonly version?: string;
   endpoint(): Promise<Destination>;
   delay(delays: Delays): Promise<void>;
   close(): Promise<void>;
@@ -61,6 +63,7 @@ const PLAIN: Readonly<Record<string, { profile: string; confirmsWrites: boolean 
 const VARIANTS: Readonly<Record<string, object>> = {
   stale: { maxReadStaleness: '100ms' },
   tls: { tls: { secret: {} } },
+  'async-tls': { profile: 'async', tls: { secret: {} } },
 };
 
 /**
@@ -86,6 +89,7 @@ export async function startTopology(checkout: string, name: string, engine: stri
   const links = rehearsal.servers.map((to) => ({ from: rehearsal.servers.filter((pod) => pod !== to), to }));
   let link: { readonly roundTripMs: number; readonly remove?: () => Promise<void> } = { roundTripMs: 0 };
   return {
+    version: rehearsal.version,
     endpoint: async () => ({ ...(proxy ?? (await master())), password, tls, confirmsWrites }),
     delay: async ({ fsyncMs, roundTripMs }) => {
       for (const pod of rehearsal.servers) machines.configure(pod, { fsyncDelayMs: fsyncMs });
