@@ -2,8 +2,8 @@ import { markdownTable, median } from '../cluster/support/figures.js';
 import type { Outcome } from './outcome.js';
 
 /** The name of a generated section of a page, between `<!-- NAME:begin -->` and `<!-- NAME:end -->`. */
-export type Part = 'relay';
-'ordinary' | 'slow' | 'faults' | 'comparison' | 'ordinary-days' | 'cluster' | 'clients' | 'power-loss';
+export type Part =
+  'relay' | 'ordinary' | 'slow' | 'faults' | 'comparison' | 'ordinary-days' | 'cluster' | 'clients' | 'power-loss';
 
 const HEAD = [
   'fault',
