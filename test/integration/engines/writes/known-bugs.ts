@@ -84,7 +84,7 @@ export const KNOWN_BUGS = {
     effect: '`XINFO GROUPS` reports another lag',
     matches: (found) =>
       after(/^X(READGROUP|CLAIM) /, / counters$/)(found) ||
-      (found.item.endsWith(' counters') && /^expected (.*\[)\d+(\].*), found \1null\2$/.test(found.description)),
+      (found.item.endsWith(' counters') && /expected (.*\[)\d+(\].*), found \1null\2$/.test(found.description)),
   },
   consumers: {
     change: 'A consumer that a read or claim creates without giving it an entry',
