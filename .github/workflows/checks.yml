@@ -70,7 +70,7 @@ jobs:
           path: ${{ runner.temp }}/results
           overwrite: true
 
-  smoke-on-arm:
+  cluster-on-arm:
     if: github.event_name == 'schedule' || inputs.checks == 'release'
     # This runner has no conda client, so the checks use its own kubectl and kind.
     runs-on: ubuntu-24.04-arm
@@ -82,4 +82,4 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version-file: .node-version
-      - run: npm run check -- --cluster kind smoke
+      - run: npm run check -- --cluster kind cluster

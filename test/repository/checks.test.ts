@@ -123,18 +123,18 @@ describe('npm run check', () => {
     expect(existsSync(join(folder, 'bench/records/checks.jsonl'))).toBe(false);
   });
 
-  it('installs nothing for the smoke test on kind if there is no conda client', () => {
+  it('installs nothing for the cluster tests on kind if there is no conda client', () => {
     const [folder, bin] = [repositoryWith('true'), temporary()];
     symlinkSync('/bin/sh', join(bin, 'sh'));
     writeFileSync(join(bin, 'npm'), '#!/bin/sh\n', { mode: 0o755 });
-    const args = ['tools/checks/main.ts', '--install', '--cluster', 'kind', 'smoke'];
+    const args = ['tools/checks/main.ts', '--install', '--cluster', 'kind', 'cluster'];
     const env = { PATH: bin, XDG_CACHE_HOME: temporary(), TMPDIR: temporary() };
     const result = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8', env });
     expect(result).toMatchObject({ status: 0, stderr: '' });
   });
 
   it.each([
-    ['smoke', 'The part smoke needs a cluster.'],
+    ['cluster', 'The part cluster needs a cluster.'],
     ['release', 'needs a cluster.'],
     ['lnit', "There is no group or part 'lnit'."],
   ])('refuses to run %s without options', (name, error) => {
@@ -142,9 +142,9 @@ describe('npm run check', () => {
   });
 });
 
-it("a tag runs the pull request's checks, which include the smoke test, before it publishes", () => {
+it("a tag runs the pull request's checks, which include cluster tests, before it publishes", () => {
   const partsOf = (group: string) => JSON.parse(check(root, '--list', '--json', group).stdout) as string[];
-  expect(partsOf('pull-request')).toContain('smoke');
+  expect(partsOf('pull-request')).toContain('cluster');
   expect(partsOf('release')).toEqual(expect.arrayContaining([...partsOf('pull-request'), 'machines']));
   const { jobs } = parse(read('.github/workflows/release.yml'));
   expect(jobs.checks.with).toEqual({ checks: 'pull-request' });

@@ -91,14 +91,6 @@ const CHANGE: PartDefinition[] = [
 
 const PULL_REQUEST: PartDefinition[] = [
   {
-    name: 'smoke',
-    about: "The README's first example on a cluster, with Redis and with Valkey",
-    minutes: 3,
-    needs: ON_CLUSTER,
-    onCluster: true,
-    steps: [vitest('--mode=cluster', 'cluster/smoke')],
-  },
-  {
     name: 'integration',
     about: 'The slow tests with real servers',
     minutes: 6,
@@ -114,11 +106,11 @@ const PULL_REQUEST: PartDefinition[] = [
   },
   {
     name: 'cluster',
-    about: 'The charts production, secure and application on a cluster, with a node crash and a full outage',
-    minutes: 5,
+    about: "The README's first example on both engines, and three charts, with a node crash and a full outage",
+    minutes: 8,
     needs: ON_CLUSTER,
     onCluster: true,
-    steps: [vitest('--mode=cluster', 'cluster/production', 'cluster/secure', 'cluster/application')],
+    steps: [vitest('--mode=cluster', 'cluster/smoke', 'cluster/production', 'cluster/secure', 'cluster/application')],
   },
 ];
 

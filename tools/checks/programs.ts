@@ -23,6 +23,8 @@ const RCLONE_VERSION = '1.73.3';
 
 const CONDA_CLIENT = ['micromamba', 'mamba', 'conda'].find(isInstalled);
 
+let isBuilt = false;
+
 /** The environment of a part's steps. `CHECK_BIN` is the folder with the links to the installed programs. */
 export type PartEnvironment = NodeJS.ProcessEnv & { readonly CHECK_BIN: string };
 type Installer = (env: PartEnvironment) => void;
@@ -30,7 +32,10 @@ export type Need = keyof typeof INSTALLERS;
 
 /** What a part can need. Each function installs it if necessary, and adds it to the part's environment. */
 const INSTALLERS = {
-  build: () => run('npm', 'run', '-s', 'build'),
+  build() {
+    if (!isBuilt) run('npm', 'run', '-s', 'build');
+    isBuilt = true;
+  },
   engines(env) {
     link(env, REDIS, 'redis-');
     link(env, VALKEY, 'valkey-');

@@ -36,12 +36,18 @@ async function explore(program: Program, seeds: readonly number[], { task }: Tes
   return bugs;
 }
 
-describe.each(orSkipped(SUPPORTED, 'a supported engine'))('$name', (program) => {
-  it('writes reach the replica and the files, except for known bugs', { timeout: 600_000 }, async (context) => {
+// The results depend on the engines and not on this library, so a pull request only checks that the search works.
+describe.each(orSkipped(SUPPORTED.slice(0, 1), 'a supported engine'))('$name', (program) => {
+  it('writes of one pass show no unknown bug', { timeout: 600_000 }, async (context) => {
     await explore(program, [1], context);
   });
+});
 
-  it('writes do so with more seeds, and with TTLs that pass', { tags: 'long', timeout: 3_600_000 }, async (context) => {
+describe.each(orSkipped(SUPPORTED, 'a supported engine'))('$name', (program) => {
+  it('writes reach the replica and the files, except for known bugs', {
+    tags: 'long',
+    timeout: 3_600_000,
+  }, async (context) => {
     const [, reported = []] = REPORTED_BUGS.find(([line]) => line.test(program.name)) ?? [];
     expect(await explore(program, LONG_SEEDS, context)).toEqual(expect.arrayContaining(reported));
   });

@@ -88,7 +88,7 @@ const VARIANTS: [number, string, keyof typeof CONFIGURATIONS][] = [
 ];
 
 describe.skipIf(!hasSpin)('the model of the failover protocol (needs spin and gcc)', { timeout: TIMEOUT_MS }, () => {
-  it.for(Object.entries(CONFIGURATIONS))('is safe with %s', async ([, bounds], { annotate }) => {
+  it.for(Object.entries(CONFIGURATIONS))('is safe with %s', { tags: 'long' }, async ([, bounds], { annotate }) => {
     await annotate(`${await expectSafe(MODEL, bounds)} states`);
   });
 
