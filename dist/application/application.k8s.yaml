@@ -859,12 +859,12 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/application-agent-9dfa4dd4
-      ConfigMap/application-agent-1360e6de
+      ConfigMap/application-agent-5f1fc016
+      ConfigMap/application-agent-29592c69
       ConfigMap/application-agent-949808e8
       ConfigMap/application-auth-41ac2418
       ConfigMap/application-config-c9c19e82
-      ConfigMap/application-gateway-66a554d3
+      ConfigMap/application-gateway-c0695d26
       ConfigMap/application-internal-auth-41ac2418
       Job.batch/application-auth-253e433b
       Job.batch/application-internal-auth-912d1b21
@@ -979,7 +979,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: application-f0ab1f86
+        cdk8s-redis-sentinel/revision: application-f865537c
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: application
@@ -1349,13 +1349,13 @@ spec:
               - configMap:
                   name: application-config-c9c19e82
               - configMap:
-                  name: application-agent-9dfa4dd4
+                  name: application-agent-5f1fc016
               - configMap:
-                  name: application-agent-1360e6de
+                  name: application-agent-29592c69
               - configMap:
                   name: application-agent-949808e8
               - configMap:
-                  name: application-gateway-66a554d3
+                  name: application-gateway-c0695d26
         - name: internal-auth
           secret:
             defaultMode: 288

@@ -851,8 +851,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/cache-agent-9dfa4dd4
-      ConfigMap/cache-agent-1360e6de
+      ConfigMap/cache-agent-5f1fc016
+      ConfigMap/cache-agent-29592c69
       ConfigMap/cache-agent-949808e8
       ConfigMap/cache-auth-41ac2418
       ConfigMap/cache-config-88bcf083
@@ -861,7 +861,7 @@ metadata:
       ConfigMap/cache-verify-46b93213
       Job.batch/cache-auth-be684adb
       Job.batch/cache-internal-auth-ddaa3c8e
-      Job.batch/cache-verify-31d81be4
+      Job.batch/cache-verify-d8fc64c2
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/cache-servers
@@ -969,7 +969,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: cache-14a7540d
+        cdk8s-redis-sentinel/revision: cache-2d0d8f53
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -1266,9 +1266,9 @@ spec:
               - configMap:
                   name: cache-config-88bcf083
               - configMap:
-                  name: cache-agent-9dfa4dd4
+                  name: cache-agent-5f1fc016
               - configMap:
-                  name: cache-agent-1360e6de
+                  name: cache-agent-29592c69
               - configMap:
                   name: cache-agent-949808e8
         - name: internal-auth
@@ -1577,7 +1577,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: cache
-  name: cache-verify-31d81be4
+  name: cache-verify-d8fc64c2
 spec:
   activeDeadlineSeconds: 1380
   backoffLimit: 0
@@ -1590,7 +1590,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: cache-14a7540d
+        cdk8s-redis-sentinel/verifies: cache-2d0d8f53
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: cache

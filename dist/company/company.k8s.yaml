@@ -886,18 +886,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/company-agent-9dfa4dd4
-      ConfigMap/company-agent-1360e6de
+      ConfigMap/company-agent-5f1fc016
+      ConfigMap/company-agent-29592c69
       ConfigMap/company-agent-949808e8
       ConfigMap/company-auth-41ac2418
       ConfigMap/company-config-c9c19e82
-      ConfigMap/company-gateway-66a554d3
+      ConfigMap/company-gateway-c0695d26
       ConfigMap/company-internal-auth-41ac2418
       ConfigMap/company-verify-9d226176
       ConfigMap/company-verify-46b93213
       Job.batch/company-auth-cb1f8e18
       Job.batch/company-internal-auth-984bc830
-      Job.batch/company-verify-8153dd06
+      Job.batch/company-verify-9eeff9bf
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/company-servers
@@ -1013,7 +1013,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: company-912aed70
+        cdk8s-redis-sentinel/revision: company-dc30f160
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: company
@@ -1406,13 +1406,13 @@ spec:
               - configMap:
                   name: company-config-c9c19e82
               - configMap:
-                  name: company-agent-9dfa4dd4
+                  name: company-agent-5f1fc016
               - configMap:
-                  name: company-agent-1360e6de
+                  name: company-agent-29592c69
               - configMap:
                   name: company-agent-949808e8
               - configMap:
-                  name: company-gateway-66a554d3
+                  name: company-gateway-c0695d26
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1737,7 +1737,7 @@ metadata:
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: company
     example.com/team: shop
-  name: company-verify-8153dd06
+  name: company-verify-9eeff9bf
 spec:
   activeDeadlineSeconds: 1380
   backoffLimit: 0
@@ -1750,7 +1750,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: company-912aed70
+        cdk8s-redis-sentinel/verifies: company-dc30f160
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: company

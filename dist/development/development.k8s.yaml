@@ -735,16 +735,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/development-agent-9dfa4dd4
-      ConfigMap/development-agent-1360e6de
+      ConfigMap/development-agent-5f1fc016
+      ConfigMap/development-agent-29592c69
       ConfigMap/development-agent-949808e8
       ConfigMap/development-config-8295e8d6
-      ConfigMap/development-gateway-66a554d3
+      ConfigMap/development-gateway-c0695d26
       ConfigMap/development-internal-auth-41ac2418
       ConfigMap/development-verify-9d226176
       ConfigMap/development-verify-46b93213
       Job.batch/development-internal-auth-0e99dcc9
-      Job.batch/development-verify-c8b1bb04
+      Job.batch/development-verify-ce65bbb1
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/development-servers
@@ -855,7 +855,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: development-ea2d6334
+        cdk8s-redis-sentinel/revision: development-2d025295
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: development
@@ -1225,13 +1225,13 @@ spec:
               - configMap:
                   name: development-config-8295e8d6
               - configMap:
-                  name: development-agent-9dfa4dd4
+                  name: development-agent-5f1fc016
               - configMap:
-                  name: development-agent-1360e6de
+                  name: development-agent-29592c69
               - configMap:
                   name: development-agent-949808e8
               - configMap:
-                  name: development-gateway-66a554d3
+                  name: development-gateway-c0695d26
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1548,7 +1548,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: development
-  name: development-verify-c8b1bb04
+  name: development-verify-ce65bbb1
 spec:
   activeDeadlineSeconds: 1380
   backoffLimit: 0
@@ -1561,7 +1561,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: development-ea2d6334
+        cdk8s-redis-sentinel/verifies: development-2d025295
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: development

@@ -904,19 +904,19 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/observed-agent-9dfa4dd4
-      ConfigMap/observed-agent-1360e6de
+      ConfigMap/observed-agent-5f1fc016
+      ConfigMap/observed-agent-29592c69
       ConfigMap/observed-agent-949808e8
       ConfigMap/observed-auth-41ac2418
       ConfigMap/observed-config-5dd88cff
-      ConfigMap/observed-gateway-66a554d3
+      ConfigMap/observed-gateway-c0695d26
       ConfigMap/observed-internal-auth-41ac2418
       ConfigMap/observed-proxy-62dee08c
       ConfigMap/observed-verify-9d226176
       ConfigMap/observed-verify-46b93213
       Job.batch/observed-auth-c74e8d06
       Job.batch/observed-internal-auth-030577af
-      Job.batch/observed-verify-2c4e223d
+      Job.batch/observed-verify-5bf802ef
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/observed-servers
@@ -1040,7 +1040,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: observed-7aefb407
+        cdk8s-redis-sentinel/revision: observed-5eea751b
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: observed
@@ -1450,13 +1450,13 @@ spec:
               - configMap:
                   name: observed-config-5dd88cff
               - configMap:
-                  name: observed-agent-9dfa4dd4
+                  name: observed-agent-5f1fc016
               - configMap:
-                  name: observed-agent-1360e6de
+                  name: observed-agent-29592c69
               - configMap:
                   name: observed-agent-949808e8
               - configMap:
-                  name: observed-gateway-66a554d3
+                  name: observed-gateway-c0695d26
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -5432,7 +5432,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-verify-2c4e223d
+  name: observed-verify-5bf802ef
 spec:
   activeDeadlineSeconds: 1380
   backoffLimit: 0
@@ -5445,7 +5445,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: observed-7aefb407 observed-proxy-15c4227f
+        cdk8s-redis-sentinel/verifies: observed-5eea751b observed-proxy-15c4227f
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: observed

@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-agent-9dfa4dd4
+  name: observed-agent-5f1fc016
 data:
   agent.cjs: |
-    // Joins and runs the 3 parts of program 3231280f, which is too large for one ConfigMap.
+    // Joins and runs the 3 parts of program 463efa4b, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -1087,7 +1087,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-agent-1360e6de
+  name: observed-agent-29592c69
 data:
   agent.cjs.part2: |
     `)}
@@ -2077,14 +2077,14 @@ data:
     async function Zk(t,e,n){let r=([,,,[a=""]])=>a.toLowerCase(),s=[...new Set(e.map(r))],o=s.length>0?await t("COMMAND","INFO",...s):[],i=e.map(async a=>{let[,d,c,
     l,p]=a,u=r(a),f=Number(o[s.indexOf(u)]?.[3]??0),m=f>0?l[f]:void 0,y=m===void 0?null:await t("MEMORY","USAGE",m),g=m!==void 0&&typeof y=="number"?{name:ld(m),bytes:y}:
     void 0;return{command:u,key:g,ms:c/1e3,ageSeconds:n-d,host:lc(p)}});return Promise.all(i)}async function Iw(t,e,n,r=[]){return(await t("ACL","LOG","32")).flatMap(
-    s=>{let o=f=>String(s.find((m,y)=>y%2===1&&s[y-1]===f)??""),[i]=lt(o("client-info")),a=o("username"),d=/^(agent|replica):/.test(a)||So.some(f=>f===a);if(!i||d||
-    o("object")===vo||_w.test(i.field("name")))return[];let c=o("reason")==="auth",l=Number(o("age-seconds")),p=f=>Math.abs(f.ageSeconds-l),[u]=r.filter(f=>f.user===
-    (c?void 0:a)).sort((f,m)=>p(f)-p(m));return{process:e,object:c?void 0:ld(o("object")),reason:o("reason"),user:!c||n.includes(a)?a:void 0,host:To(i)&&u?u.host:i.
-    host,count:Number(o("count")),ageSeconds:l}})}var eI=200,Cw=5,tI=1e3,Tw=120;async function nI(t,e,n){let r=[...yo(e)].map(([a,d])=>({db:a,keys:d})),s=new Sp,o=performance.
-    now()+n,i=!0;for(let[a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELECT",String(d));
-    let l="0";do{let p=performance.now(),[u,f]=await t("SCAN",l,"COUNT",String(eI)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,g]of f.entries())
-    s.add(d,g,m[y]);l=u,await(0,wp.setTimeout)(performance.now()-p)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:Yd(e),isComplete:i}}function ld(t){
-    return t.length>Tw?`${t.slice(0,Tw)}\u2026`:t}function rI(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Sp=class{largest=[];patterns=new Map;add(e,n,r){
+    s=>{let o=u=>String(s.find((f,m)=>m%2===1&&s[m-1]===u)??""),[i]=lt(o("client-info")),a=o("username"),d=/^(agent|replica):/.test(a)||So.some(u=>u===a);if(!i||d||
+    o("object")===vo||_w.test(i.field("name")))return[];let c=o("reason")==="auth",l=r.filter(u=>u.user===(c?void 0:a)),p=l.find(({at:u})=>u>=Number(o("timestamp-la\
+    st-updated")))??l.at(-1);return{process:e,object:c?void 0:ld(o("object")),reason:o("reason"),user:!c||n.includes(a)?a:void 0,host:To(i)&&p?p.host:i.host,count:Number(
+    o("count")),ageSeconds:Number(o("age-seconds"))}})}var eI=200,Cw=5,tI=1e3,Tw=120;async function nI(t,e,n){let r=[...yo(e)].map(([a,d])=>({db:a,keys:d})),s=new Sp,
+    o=performance.now()+n,i=!0;for(let[a,{db:d}]of r.sort((c,l)=>c.keys-l.keys).entries()){let c=performance.now()+(o-performance.now())/(r.length-a);await t("SELEC\
+    T",String(d));let l="0";do{let p=performance.now(),[u,f]=await t("SCAN",l,"COUNT",String(eI)),m=await Promise.all(f.map(y=>t("MEMORY","USAGE",y)));for(let[y,g]of f.
+    entries())s.add(d,g,m[y]);l=u,await(0,wp.setTimeout)(performance.now()-p)}while(l!=="0"&&performance.now()<c);i&&=l==="0"}return{...s.result,total:Yd(e),isComplete:i}}
+    function ld(t){return t.length>Tw?`${t.slice(0,Tw)}\u2026`:t}function rI(t){return`${/^(?:[A-Za-z_{}-]{1,32}[:./|]){1,2}/.exec(t)?.[0]??""}*`}var Sp=class{largest=[];patterns=new Map;add(e,n,r){
     if(typeof r!="number")return;let s=rI(n),o=this.patterns.size<tI||this.patterns.has(s)?s:"*",{keys:i=0,bytes:a=0}=this.patterns.get(o)??{};if(this.patterns.set(
     o,{name:o,keys:i+1,bytes:a+r}),r<=(this.largest[Cw-1]?.bytes??0))return;let d=this.largest.filter(c=>c.db!==e||c.name!==ld(n));this.largest=vp([...d,{db:e,name:ld(
     n),bytes:r}])}get result(){let e=[...this.patterns.values()];return{measured:e.reduce((n,{keys:r})=>n+r,0),bytes:e.reduce((n,{bytes:r})=>n+r,0),largest:this.largest,
@@ -2454,7 +2454,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: observed
-  name: observed-gateway-66a554d3
+  name: observed-gateway-c0695d26
 data:
   gateway.cjs: |
     "use strict";var z=require("node:path"),zs=require("node:stream/consumers");var Nt=26381;var Pt=6380,Q=6381;var Bt=8385;var Ft="relay.json",Dt="term",J="relay.term",Ht="redis.sock",Wt="/drain",Ut="/clients",$t="/heartbeat";var Vt=["unconfirmed","server-unavailable","role-changed","not-master","connection-limit","no-login","not-reading"],jt="/revoke",qt="/denials";var Kt=require("node:path"),Yt="appendonlydir",Z="appendonly.aof.manifest",ni=/^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;function Gt(i){if(!i.endsWith(
@@ -2825,8 +2825,8 @@ data:
     return t&&Yn(e,t)}add(e){let t=this.names;for(let n of Buffer.from(e))t=t.next[n]??=ks();return t}find({bytes:e,bounds:t}){let n=this.names;for(let s=t[0];n&&s<
     t[1];s++)n=n.next[ao(e[s])];return n}};function xs(i){return i in ws}function Be(i){return i==="lookup"||i==="read"}function Fe(i){return i==="control"||i==="st\
     ateful"||i==="watch"||i==="tracking"||i==="multi"}function K(i){return Be(i)||i==="update"||i==="pop"||i==="other"}var co=/^-(NOPERM|WRONGPASS) /;var De=class{latest=new Map;review(e,t){let n=e.startsWith("-")?co.exec(e)?.[1]:void 0;if(n===void 0)return;let{host:s}=t,r=n==="NOPERM"?t.credentials?.[0]??"de\
-    fault":void 0,o=`${s} ${r}`;this.latest.delete(o),this.latest.set(o,{host:s,user:r,at:performance.now()}),this.latest.size>64&&this.latest.delete(this.latest.keys().
-    next().value)}list(){return[...this.latest.values()].map(({at:e,...t})=>({...t,ageSeconds:(performance.now()-e)/1e3}))}};var _s=require("node:crypto");function Os(i,e){let t=([n,s=""])=>e.some(({name:r,hash:o})=>r===n&&o===(0,_s.createHash)("sha256").update(s,"latin1").digest("hex"));
+    fault":void 0,o=`${s} ${r}`;this.latest.delete(o),this.latest.set(o,{host:s,user:r,at:Date.now()}),this.latest.size>64&&this.latest.delete(this.latest.keys().next().
+    value)}list(){return[...this.latest.values()]}};var _s=require("node:crypto");function Os(i,e){let t=([n,s=""])=>e.some(({name:r,hash:o})=>r===n&&o===(0,_s.createHash)("sha256").update(s,"latin1").digest("hex"));
     for(let n of i){let{credentials:s}=n;(s?t(s):n.hasLoggedIn)&&n.close()}}var Y=Number.MAX_SAFE_INTEGER,Ms=640,He=class{constructor(e,t){this.client=e;this.budget=t}client;budget;bytes=0;entries=[];released=0;get isEmpty(){return this.
     entries.length===0}add(e){let{bytes:t,ticket:n}=e,{entries:s}=this;if(n===0&&this.isEmpty){this.client.write(t);return}if(n!==0&&n!==Y)for(let r=s.length-1;s[r]?.
     ticket===Y;r--)s[r].ticket=n;s.push(e),this.charge(t.length+Ms)}release(e){let{entries:t}=this;this.released=Math.max(this.released,e);let n=0,s="";for(let r=t[0];r&&

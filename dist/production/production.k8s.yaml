@@ -716,16 +716,16 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/production-agent-9dfa4dd4
-      ConfigMap/production-agent-1360e6de
+      ConfigMap/production-agent-5f1fc016
+      ConfigMap/production-agent-29592c69
       ConfigMap/production-agent-949808e8
       ConfigMap/production-config-c9c19e82
-      ConfigMap/production-gateway-66a554d3
+      ConfigMap/production-gateway-c0695d26
       ConfigMap/production-internal-auth-41ac2418
       ConfigMap/production-verify-9d226176
       ConfigMap/production-verify-46b93213
       Job.batch/production-internal-auth-412cd827
-      Job.batch/production-verify-6de2d851
+      Job.batch/production-verify-b34eb011
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/production-servers
@@ -835,7 +835,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: production-5bf9725a
+        cdk8s-redis-sentinel/revision: production-c0d77cd0
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: production
@@ -1205,13 +1205,13 @@ spec:
               - configMap:
                   name: production-config-c9c19e82
               - configMap:
-                  name: production-agent-9dfa4dd4
+                  name: production-agent-5f1fc016
               - configMap:
-                  name: production-agent-1360e6de
+                  name: production-agent-29592c69
               - configMap:
                   name: production-agent-949808e8
               - configMap:
-                  name: production-gateway-66a554d3
+                  name: production-gateway-c0695d26
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1528,7 +1528,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: production
-  name: production-verify-6de2d851
+  name: production-verify-b34eb011
 spec:
   activeDeadlineSeconds: 1380
   backoffLimit: 0
@@ -1541,7 +1541,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: production-5bf9725a
+        cdk8s-redis-sentinel/verifies: production-c0d77cd0
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: production

@@ -859,18 +859,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/quickstart-agent-9dfa4dd4
-      ConfigMap/quickstart-agent-1360e6de
+      ConfigMap/quickstart-agent-5f1fc016
+      ConfigMap/quickstart-agent-29592c69
       ConfigMap/quickstart-agent-949808e8
       ConfigMap/quickstart-auth-41ac2418
       ConfigMap/quickstart-config-8295e8d6
-      ConfigMap/quickstart-gateway-66a554d3
+      ConfigMap/quickstart-gateway-c0695d26
       ConfigMap/quickstart-internal-auth-41ac2418
       ConfigMap/quickstart-verify-9d226176
       ConfigMap/quickstart-verify-46b93213
       Job.batch/quickstart-auth-effbf6b6
       Job.batch/quickstart-internal-auth-287163b1
-      Job.batch/quickstart-verify-0bc67818
+      Job.batch/quickstart-verify-5a625aaa
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/quickstart-servers
@@ -983,7 +983,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: quickstart-2e6cdf39
+        cdk8s-redis-sentinel/revision: quickstart-9f282e91
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: quickstart
@@ -1353,13 +1353,13 @@ spec:
               - configMap:
                   name: quickstart-config-8295e8d6
               - configMap:
-                  name: quickstart-agent-9dfa4dd4
+                  name: quickstart-agent-5f1fc016
               - configMap:
-                  name: quickstart-agent-1360e6de
+                  name: quickstart-agent-29592c69
               - configMap:
                   name: quickstart-agent-949808e8
               - configMap:
-                  name: quickstart-gateway-66a554d3
+                  name: quickstart-gateway-c0695d26
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1678,7 +1678,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: quickstart
-  name: quickstart-verify-0bc67818
+  name: quickstart-verify-5a625aaa
 spec:
   activeDeadlineSeconds: 1380
   backoffLimit: 0
@@ -1691,7 +1691,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: quickstart-2e6cdf39
+        cdk8s-redis-sentinel/verifies: quickstart-9f282e91
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: quickstart

@@ -889,18 +889,18 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/secure-agent-9dfa4dd4
-      ConfigMap/secure-agent-1360e6de
+      ConfigMap/secure-agent-5f1fc016
+      ConfigMap/secure-agent-29592c69
       ConfigMap/secure-agent-949808e8
       ConfigMap/secure-config-c5afb7c5
-      ConfigMap/secure-gateway-66a554d3
+      ConfigMap/secure-gateway-c0695d26
       ConfigMap/secure-internal-auth-41ac2418
       ConfigMap/secure-user-secrets-41ac2418
       ConfigMap/secure-verify-9d226176
       ConfigMap/secure-verify-46b93213
       Job.batch/secure-internal-auth-42cb3861
       Job.batch/secure-user-secrets-850d458d
-      Job.batch/secure-verify-b018c527
+      Job.batch/secure-verify-91e203f9
     cdk8s-redis-sentinel/library-version: 0.1.0
     cdk8s-redis-sentinel/objects: |
       ServiceAccount/secure-servers
@@ -1021,7 +1021,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: secure-06ffd537
+        cdk8s-redis-sentinel/revision: secure-fa42741c
       labels:
         app.kubernetes.io/component: server
         app.kubernetes.io/instance: secure
@@ -1459,13 +1459,13 @@ spec:
               - configMap:
                   name: secure-config-c5afb7c5
               - configMap:
-                  name: secure-agent-9dfa4dd4
+                  name: secure-agent-5f1fc016
               - configMap:
-                  name: secure-agent-1360e6de
+                  name: secure-agent-29592c69
               - configMap:
                   name: secure-agent-949808e8
               - configMap:
-                  name: secure-gateway-66a554d3
+                  name: secure-gateway-c0695d26
         - name: internal-auth
           secret:
             defaultMode: 288
@@ -1811,7 +1811,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     cdk8s-redis-sentinel/topology: secure
-  name: secure-verify-b018c527
+  name: secure-verify-91e203f9
 spec:
   activeDeadlineSeconds: 1380
   backoffLimit: 0
@@ -1824,7 +1824,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/verifies: secure-06ffd537
+        cdk8s-redis-sentinel/verifies: secure-fa42741c
       labels:
         app.kubernetes.io/component: verification
         app.kubernetes.io/instance: secure

@@ -853,8 +853,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-a-agent-9dfa4dd4
-      ConfigMap/shard-a-agent-1360e6de
+      ConfigMap/shard-a-agent-5f1fc016
+      ConfigMap/shard-a-agent-29592c69
       ConfigMap/shard-a-agent-949808e8
       ConfigMap/shard-a-auth-41ac2418
       ConfigMap/shard-a-config-4b788905
@@ -967,7 +967,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: shard-a-21c13bd3
+        cdk8s-redis-sentinel/revision: shard-a-549c1eea
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -1264,9 +1264,9 @@ spec:
               - configMap:
                   name: shard-a-config-4b788905
               - configMap:
-                  name: shard-a-agent-9dfa4dd4
+                  name: shard-a-agent-5f1fc016
               - configMap:
-                  name: shard-a-agent-1360e6de
+                  name: shard-a-agent-29592c69
               - configMap:
                   name: shard-a-agent-949808e8
         - name: internal-auth
@@ -2354,8 +2354,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-b-agent-9dfa4dd4
-      ConfigMap/shard-b-agent-1360e6de
+      ConfigMap/shard-b-agent-5f1fc016
+      ConfigMap/shard-b-agent-29592c69
       ConfigMap/shard-b-agent-949808e8
       ConfigMap/shard-b-auth-41ac2418
       ConfigMap/shard-b-config-4b788905
@@ -2468,7 +2468,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: shard-b-6ad2e305
+        cdk8s-redis-sentinel/revision: shard-b-2c76d3f7
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -2765,9 +2765,9 @@ spec:
               - configMap:
                   name: shard-b-config-4b788905
               - configMap:
-                  name: shard-b-agent-9dfa4dd4
+                  name: shard-b-agent-5f1fc016
               - configMap:
-                  name: shard-b-agent-1360e6de
+                  name: shard-b-agent-29592c69
               - configMap:
                   name: shard-b-agent-949808e8
         - name: internal-auth
@@ -3855,8 +3855,8 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-redis-sentinel/hashed-objects: |
-      ConfigMap/shard-c-agent-9dfa4dd4
-      ConfigMap/shard-c-agent-1360e6de
+      ConfigMap/shard-c-agent-5f1fc016
+      ConfigMap/shard-c-agent-29592c69
       ConfigMap/shard-c-agent-949808e8
       ConfigMap/shard-c-auth-41ac2418
       ConfigMap/shard-c-config-4b788905
@@ -3969,7 +3969,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-redis-sentinel/revision: shard-c-63c1173b
+        cdk8s-redis-sentinel/revision: shard-c-c2627fde
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: data
       labels:
         app.kubernetes.io/component: server
@@ -4266,9 +4266,9 @@ spec:
               - configMap:
                   name: shard-c-config-4b788905
               - configMap:
-                  name: shard-c-agent-9dfa4dd4
+                  name: shard-c-agent-5f1fc016
               - configMap:
-                  name: shard-c-agent-1360e6de
+                  name: shard-c-agent-29592c69
               - configMap:
                   name: shard-c-agent-949808e8
         - name: internal-auth

@@ -85,5 +85,6 @@ export interface DeniedClient {
   readonly host: string;
   /** The user that was denied a command, key or channel. Undefined for a failed login. */
   readonly user?: string;
-  readonly ageSeconds: number;
+  /** When the relay received the denial, in milliseconds since 1970. The server's `ACL LOG` uses the same clock. */
+  readonly at: number;
 }

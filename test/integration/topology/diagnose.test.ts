@@ -92,6 +92,8 @@ it.for([Profile.DURABLE, Profile.ASYNC])(
       await sleep(300);
     }
     const status = await untilEvaluated(rehearsal, () => true);
+    // A busy server returns its log later than the gateway returns its own.
+    await rehearsal.view.redis(master, 'CLIENT', 'PAUSE', '1500');
     const measured = [
       { pod: master, dropped: [], ...(await inAgent<PodEvidence>(rehearsal, master, 'diagnose', '0')) },
     ];

@@ -136,19 +136,17 @@ async function denialsOf(
     const isInternal = /^(agent|replica):/.test(user) || INTERNAL_USERS.some((name) => name === user);
     if (!client || isInternal || field('object') === TEST_AUTH || INTERNAL_CLIENT.test(client.field('name'))) return [];
     const isLogin = field('reason') === 'auth';
-    const ageSeconds = Number(field('age-seconds'));
-    const distance = (one: DeniedClient) => Math.abs(one.ageSeconds - ageSeconds);
-    const [nearest] = relayed
-      .filter((one) => one.user === (isLogin ? undefined : user))
-      .sort((a, b) => distance(a) - distance(b));
+    const ofUser = relayed.filter((one) => one.user === (isLogin ? undefined : user));
+    // The relay receives a denial just after the server has logged it. The latest denial can be missing from its list.
+    const denied = ofUser.find(({ at }) => at >= Number(field('timestamp-last-updated'))) ?? ofUser.at(-1);
     return {
       process,
       object: isLogin ? undefined : shortName(field('object')),
       reason: field('reason'),
       user: !isLogin || users.includes(user) ? user : undefined,
-      host: isRelayed(client) && nearest ? nearest.host : client.host,
+      host: isRelayed(client) && denied ? denied.host : client.host,
       count: Number(field('count')),
-      ageSeconds,
+      ageSeconds: Number(field('age-seconds')),
     };
   });
 }

@@ -6,7 +6,7 @@ const MAX_CLIENTS = 64;
 
 /** The clients that the server has denied last. The server's own `ACL LOG` has only the relay's address. */
 export class Denials {
-  private readonly latest = new Map<string, Omit<DeniedClient, 'ageSeconds'> & { readonly at: number }>();
+  private readonly latest = new Map<string, DeniedClient>();
 
   /** Records the client if these replies start with a denial. */
   review(replies: string, client: { readonly host: string; readonly credentials?: readonly string[] }): void {
@@ -16,14 +16,11 @@ export class Denials {
     const user = code === 'NOPERM' ? (client.credentials?.[0] ?? 'default') : undefined;
     const key = `${host} ${user}`;
     this.latest.delete(key);
-    this.latest.set(key, { host, user, at: performance.now() });
+    this.latest.set(key, { host, user, at: Date.now() });
     if (this.latest.size > MAX_CLIENTS) this.latest.delete(this.latest.keys().next().value as string);
   }
 
   list(): DeniedClient[] {
-    return [...this.latest.values()].map(({ at, ...client }) => ({
-      ...client,
-      ageSeconds: (performance.now() - at) / 1000,
-    }));
+    return [...this.latest.values()];
   }
 }
