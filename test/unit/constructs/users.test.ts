@@ -371,3 +371,14 @@ it.each<[RedisSentinelProps, string[]]>([
 ])('the commands that lose data are denied on the affected versions: %j', (props, denied) => {
   expect(rights(synth(props).config, 'users.acl').default?.filter((rule) => /^-[vx]/.test(rule))).toEqual(denied);
 });
+
+it.each([
+  [false, 3],
+  [true, 0],
+])("with stopped: %s, the Job for the users' Secrets waits for %i agents", (stopped, count) => {
+  const job = withUsers({ stopped })
+    .all('Job')
+    .find(({ metadata }) => metadata.name.startsWith('cache-user-secrets-'));
+  const { env } = job.spec.template.spec.containers[0];
+  expect(JSON.parse(env.find(({ name }: PlainObject) => name === 'USER_SECRETS').value).agents).toHaveLength(count);
+});

@@ -30,6 +30,7 @@ export function addUserSecrets(scope: Construct, settings: TopologySettings, par
   if (!hasUserSecrets(settings)) return;
   const { name: topology, auth, tls } = settings;
   const certificate = tls && tlsSecretOf(topology, tls);
+  const runningPods = settings.stopped ? [] : [...serverPods(settings), ...sentinelPods(settings)];
   const plan: UserSecretsPlan = {
     users: listedUsers(topology, auth).map(({ name, secret }) => ({
       name,
@@ -37,10 +38,7 @@ export function addUserSecrets(scope: Construct, settings: TopologySettings, par
       password: secret,
     })),
     ca: certificate && { name: certificate.name, key: certificate.keys.ca },
-    agents: [...new Set([...serverPods(settings), ...sentinelPods(settings)])].map((host) => ({
-      host,
-      port: AGENT_PORT,
-    })),
+    agents: [...new Set(runningPods)].map((host) => ({ host, port: AGENT_PORT })),
   };
   const sources = [...plan.users.map(({ password }) => password), ...(plan.ca ? [plan.ca] : [])];
   new SecretJob(scope, 'UserSecrets', {
