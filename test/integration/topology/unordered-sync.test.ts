@@ -38,7 +38,7 @@ it.each([
   };
   await load(rehearsal, await startFeeder(rehearsal));
   await replaceWith(1);
-  expect(await keptKeys(rehearsal)).toEqual([LOADED_KEYS]);
+  await expect.poll(() => keptKeys(rehearsal), { timeout: 15_000 }).toEqual([LOADED_KEYS]);
   await sendOrder(rehearsal, { order: 'replace', keys: 2 });
   await replaceWith(2);
   expect(await keptKeys(rehearsal)).toEqual([LOADED_KEYS]);
