@@ -79,6 +79,7 @@ describe('a rehearsed topology with access.external', () => {
       rehearsal.apply(
         objectsOf({ ...EXPOSED, tls, access: { external: { host: 'other.example.com', firstPort: 30100 } } }),
       );
+      await Promise.all(rehearsal.pods.map((pod) => rehearsal.replacePod(pod)));
       expect(await rehearsal.verify()).toMatchObject({
         code: 1,
         output: expect.stringContaining('does not include other.example.com'),
