@@ -4,7 +4,7 @@ import { Profile } from '../../../src/index.js';
 import { type Counting, type Route, snippetOf } from '../../e2e/clients/counting.js';
 import { sourceOf } from '../../e2e/clients/programs/built.js';
 import { currentPackages, hasCurrentPython, PYTHON } from '../../e2e/clients/programs/current-python.js';
-import { CELERY, mainOf } from '../../e2e/clients/programs/python.js';
+import { mainOf } from '../../e2e/clients/programs/python.js';
 import { Application } from '../topology/support/application.js';
 import { hasHaproxy } from '../topology/support/proxy.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
@@ -17,10 +17,9 @@ interface Case {
   readonly route: Route;
   readonly profile: 'durable' | 'async';
   readonly pool: 'solo' | 'prefork';
-  readonly version: 'current' | 'Debian';
 }
 
-async function programOf({ route, pool, version }: Case, host = ''): Promise<Counting> {
+async function programOf({ route, pool }: Case, host = ''): Promise<Counting> {
   const isIt = (text: string) => text.includes('app = Celery') && text.includes('Sentinel') === (route === 'sentinels');
   const shop = `${snippetOf('python', isIt)}
 @app.task(name="work", ignore_result=True)
@@ -28,22 +27,21 @@ def work(number):
     __import__("time").sleep(0.02)
     os.write(1, f"ok {number}\\n".encode())
 `;
-  const packages = version === 'current' && { PYTHONPATH: await currentPackages() };
   return {
     files: { 'shop.py': shop, 'client.py': sourceOf('python/celery_tasks.py'), 'main.py': mainOf('celery') },
-    command: [packages ? PYTHON : (CELERY as string), 'main.py'],
-    environment: { POOL: pool, REDIS_HOST: host, REDIS_PORT: '6379', ...packages },
+    command: [PYTHON, 'main.py'],
+    environment: { POOL: pool, REDIS_HOST: host, REDIS_PORT: '6379', PYTHONPATH: await currentPackages() },
   };
 }
 
 // The tasks must run within seconds. Celery's own redelivery would take an hour.
-it.skipIf(!hasCurrentPython || !CELERY || !hasHaproxy).for<Case>([
-  { route: 'sentinels', profile: 'durable', pool: 'solo', version: 'Debian' },
-  { route: 'sentinels', profile: 'async', pool: 'prefork', version: 'current' },
-  { route: 'sidecar', profile: 'durable', pool: 'prefork', version: 'current' },
-  { route: 'sidecar', profile: 'async', pool: 'solo', version: 'Debian' },
+it.skipIf(!hasCurrentPython || !hasHaproxy).for<Case>([
+  { route: 'sentinels', profile: 'durable', pool: 'solo' },
+  { route: 'sentinels', profile: 'async', pool: 'prefork' },
+  { route: 'sidecar', profile: 'durable', pool: 'prefork' },
+  { route: 'sidecar', profile: 'async', pool: 'solo' },
 ])(
-  'the Celery snippet loses no task in planned restarts: $route, $profile, $pool, $version',
+  'the Celery snippet loses no task in planned restarts: $route, $profile, $pool',
   WITH_DOWNLOAD,
   async (one, { annotate }) => {
     const { rehearsal } = await healthyRehearsal({
