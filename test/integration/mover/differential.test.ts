@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { CHECKPOINT_KEY } from '../../../src/programs/mover/checkpoint-signer.js';
 import { engineOf } from '../../../src/programs/replication/engine.js';
 import { queryInfo } from '../../../src/redis/client.js';
+import { leavesCopiesDifferent } from '../../support/audit/rehearsal.js';
 import { differencesBetween, readContents } from '../../support/compare-servers.js';
 import { Workload } from '../../support/workload.js';
 import { Link } from './support/link.js';
@@ -44,6 +45,8 @@ async function migrateUnderLag(from: Program, to: Program, rounds: number): Prom
     .toContain(`port=${link.endpoint.port},state=online`);
   const engines = await Promise.all([source, target].map(({ endpoint }) => queryInfo(endpoint).then(engineOf)));
   const fieldTtls = engines.every(({ hasFieldTtls }) => hasFieldTtls);
+  // The workload triggers engine bugs that docs/guarantees.md lists: idle consumers, and changed fields with a TTL.
+  leavesCopiesDifferent(rehearsal, fieldTtls && to.name.startsWith('redis') ? / consumers$| field / : / consumers$/);
   const runWorkload = async ({ endpoint }: Reachable, seed: number, lag: () => Promise<unknown>) => {
     const workload = new Workload(endpoint, { seed, fieldTtls, commandsPerSecond: 1000 });
     const running = workload.run(TIMEOUT_MS);

@@ -8,6 +8,7 @@ import { Auth } from '../../../src/constructs/auth/auth.js';
 import { modulePath } from '../../../src/constructs/server/managed-directives.js';
 import { ask } from '../../../src/redis/connection.js';
 import { isList } from '../../../src/redis/outcome.js';
+import { leavesCopiesDifferent } from '../../support/audit/rehearsal.js';
 import { folderWith } from '../../unit/cli/command.js';
 import { timesLogged, untilLogged } from './support/agent.js';
 import { crashAll } from './support/all-stopped.js';
@@ -62,6 +63,8 @@ it.skipIf(!MODULE)(
       { modules: ['redisearch'], auth, verification: {} },
       { secret: SECRET },
     );
+    // Each server builds its own index, whose dumps differ. This test compares the results of a search instead.
+    leavesCopiesDifferent(rehearsal, /^db0 idx:shop:index$/);
     expect(rehearsal.notes).toContain(`module redisearch.so is loaded from the local file ${MODULE}`);
     for (const pod of rehearsal.servers) {
       expect(JSON.stringify(await rehearsal.view.redis(pod, 'MODULE', 'LIST'))).toContain(`"path","${MODULE}"`);

@@ -9,6 +9,7 @@ import { Profile } from '../../../src/constructs/server/profile.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { hasEngine } from '../../support/agent/engine.js';
+import { leavesCopiesDifferent } from '../../support/audit/rehearsal.js';
 import { installed } from '../restore/support.js';
 import { timesLogged, untilLogged } from './support/agent.js';
 import { crashAll } from './support/all-stopped.js';
@@ -111,6 +112,8 @@ it.skipIf(!withFieldTtls)('keeps a hash field whose TTL was removed while the re
   const script = `redis.call('HPEXPIRE', KEYS[1], 100, 'FIELDS', 1, 'field')
     redis.call('HPERSIST', KEYS[1], 'FIELDS', 1, 'field')
     redis.call('SET', 'done', 'yes')`;
+  // This is the engine bug for which applications may not send HPEXPIRE: the append-only files lose the field.
+  leavesCopiesDifferent(rehearsal, /^db0 hash field field$/);
   await view.redis(master, 'EVAL', script, '1', 'hash');
   await sleep(100);
   rehearsal.start([replica]);

@@ -5,7 +5,7 @@ import { localFiles } from './fresh-engine.js';
 /** A test may end with servers that are stopped, paused or very large, which must not delay it for long. */
 const AFTER_TEST: AuditOptions = { timeoutMs: 1000, maxKeys: 5000 };
 
-const differing = new WeakSet<Rehearsal>();
+const differing = new WeakMap<Rehearsal, RegExp>();
 
 function auditServers({ servers, endpoints }: Rehearsal, options?: AuditOptions): Promise<AuditResult> {
   const { addressOf, serverPort, adminOf, tlsOf } = endpoints;
@@ -21,15 +21,18 @@ export async function auditProblems(rehearsal: Rehearsal): Promise<string[]> {
   return problemsOf(await auditServers(rehearsal));
 }
 
-/** Declares that a test makes the copies differ on purpose, and leaves them so. */
-export function leavesCopiesDifferent(rehearsal: Rehearsal): void {
-  differing.add(rehearsal);
+/**
+ * Declares that a test makes the copies differ on purpose, and leaves them so.
+ * @param items matches the names of the items that may differ
+ */
+export function leavesCopiesDifferent(rehearsal: Rehearsal, items = /./): void {
+  differing.set(rehearsal, items);
 }
 
 /** Audits the servers that a test has left running. Throws if a copy differs. */
 export async function auditAfterTest(rehearsal: Rehearsal): Promise<void> {
-  if (differing.has(rehearsal)) return;
-  const { differences: first } = await auditServers(rehearsal, AFTER_TEST);
+  const { differences: all } = await auditServers(rehearsal, AFTER_TEST);
+  const first = all.filter(({ item }) => !differing.get(rehearsal)?.test(item));
   if (first.length === 0) return;
   // The test's clients may still create and delete keys. Unlike those, a write that a copy lacks stays missing.
   const second = new Set((await auditServers(rehearsal, AFTER_TEST)).differences.map((one) => JSON.stringify(one)));
