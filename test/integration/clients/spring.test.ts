@@ -61,7 +61,11 @@ it.skipIf(!hasJava || !hasHaproxy).for(SPRING_BOOTS)(
     await get('/evict');
     expect(await topology.rehearsal.view.redis(master, 'EXISTS', 'shop::value')).toBe(0);
 
-    await get('/clear-cache').catch(() => undefined);
-    await expect.poll(() => topology.denials(), SOON).toEqual(['keys']);
+    // Clearing a cache sends KEYS, which a user with all keys may do.
+    await get('/cached');
+    const exists = () => topology.rehearsal.view.redis(master, 'EXISTS', 'shop::value');
+    await expect.poll(exists, SOON).toBe(1);
+    await get('/clear-cache');
+    expect([await exists(), await topology.denials()]).toEqual([0, []]);
   },
 );

@@ -95,7 +95,12 @@ it.for([
     if (!older || !newer) return skip(`ENGINES must list ${from} and ${to}`);
     const { searchPath, upgrade } = installBoth(older, newer);
     const { names, dumps } = await inspect(older);
-    const props = { engine: engineOf(newer), profile, allowHashFieldTtls: true };
+    const props = {
+      engine: engineOf(newer),
+      profile,
+      allowHashFieldTtls: true,
+      allowUnsafeCommands: ['xdel'],
+    } as const;
     const { rehearsal, master: first } = await healthyRehearsal(props, { searchPath });
     const { view, servers } = rehearsal;
     const writer = rehearsal.writer({ perSecond: 10 });

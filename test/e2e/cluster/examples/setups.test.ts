@@ -124,9 +124,9 @@ it('a fleet is deployed, upgraded in staging, and inspected as the output of a c
       app.synth();`,
   });
   await shell.must('cdkrs backup prod/shop && rm -r charts dist && node app.cjs');
-  // The app differs from the running topology, and `restore` only shows a preview.
+  // The app has no backups, which `diff` reports as dangerous, and `restore` only shows a preview.
   const inspect = example('docs/fleets.md', 'dist/prod:shop', {
     '-n shop': `-n ${contexts.prod}`,
   });
-  expect(await shell.must(inspect, { failures: [1, 1] })).toMatch(/(REDIS_SENTINELS=.*){2}This would restore/s);
+  expect(await shell.must(inspect, { failures: [3, 1] })).toMatch(/(REDIS_SENTINELS=.*){2}This would restore/s);
 });
