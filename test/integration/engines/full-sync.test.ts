@@ -17,7 +17,8 @@ import { roll } from '../topology/support/passwords.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { engineOf, searchPathOf } from './support.js';
 
-const SECOND_CHANNEL = 'dual-channel-replication-enabled';
+/** On Valkey 9.1.0, the agents of the affected build remove this directive unless it is in upper case. */
+const SECOND_CHANNEL = 'DUAL-CHANNEL-REPLICATION-ENABLED yes';
 const LAST_AFFECTED_BUILD = '490e55ef';
 /** `backlog` plus `replicas` for a server with 256Mi, from docs/sizing.md. */
 const BUFFER_MIB = 60;
@@ -104,12 +105,11 @@ describe.each(DURABLE_PROGRAMS.filter(({ name }) => name.startsWith('valkey')))(
 });
 
 describe.each(AFFECTED_PROGRAMS)('a volume whose file lacks the writes during a full sync, on $name', (program) => {
-  /** @param objects a topology. The second channel is turned on, because earlier releases did that only from 9.1.1. */
   async function withHole(objects: KubeObject[]) {
     const rehearsal = await Rehearsal.create(objects, { searchPath: searchPathOf(program) });
     closeAfterTest(rehearsal);
-    rehearsal.start(rehearsal.pods, [`${SECOND_CHANNEL} yes`]);
-    const { synced, writer } = await promoteAfterSync(rehearsal, [`${SECOND_CHANNEL} yes`]);
+    rehearsal.start(rehearsal.pods, [SECOND_CHANNEL]);
+    const { synced, writer } = await promoteAfterSync(rehearsal, [SECOND_CHANNEL]);
     const missing = new RegExp(`^\\d+ items differ in the files of ${synced}:\\n.*found nothing`);
     expect(await auditProblems(rehearsal)).toEqual([expect.stringMatching(missing)]);
     return { rehearsal, writer };
