@@ -10,6 +10,7 @@ import { type Contents, differingItems, readContentsOn } from '../../../support/
 import type { PlainServer, Program } from '../../mover/support/plain-server.js';
 import { bareServer, untilInfo } from '../support.js';
 import { tokensOf, type WriteCommand, writeCommandsOf } from './command-table.js';
+import { FileHistory } from './file-history.js';
 import { FOREIGN_KEY, Generator, LIBRARY, MEMBERS, MISSING_KEY, SHORT_TTL_MS, type Surroundings } from './generator.js';
 
 /** A change that a copy lacks. */
@@ -17,6 +18,7 @@ export interface Divergence {
   /**
    * `replica` if a replica differed just after the last of `calls`, and `replies` if that call got two replies.
    * `process` if that call has crashed a server, and `files` if a restart would change the data.
+   * If the master's files differ, `calls` ends with the call after which they first did.
    */
   readonly copy: 'replica' | 'files' | 'replies' | 'process';
   /** The calls since the data was last reset, without the first values. */
@@ -53,6 +55,8 @@ const FIRST_VALUES: Readonly<Record<string, readonly string[]>> = {
 };
 /** The groups whose commands apply to keys of every type. */
 const GENERIC_GROUPS = ['generic', 'server'];
+/** If the scores differ, each load of a file can remove other members. Its key is therefore always sent again. */
+const HAS_RANDOM_RESULT = 'ZREMRANGEBYLEX';
 /** The errors of commands that no topology can execute. */
 const NEEDS_CLUSTER = /cluster (support|mode)|unknown command/i;
 
@@ -107,6 +111,7 @@ export class Exploration {
   private async round(group: string, planned: WriteCommand[], random: Random, hasShortTtls: boolean): Promise<void> {
     const generic = this.commands.filter((command) => command.group === 'generic');
     const surroundings = { ...(await this.reset(group)), hasShortTtls };
+    const history = new FileHistory(this.clients.ofMaster);
     for (let call = 0; call < CALLS_PER_ROUND && planned.length > 0; call++) {
       const [command] = random.chance(0.05) ? [random.pick(generic)] : planned.splice(random.below(planned.length), 1);
       try {
@@ -114,11 +119,12 @@ export class Exploration {
       } catch (error) {
         return this.reportCrash(error as Error);
       }
+      await history.add(this.contents);
       if (call % DELETE_INTERVAL === 0) await this.clients.writer.ask('DEL', MISSING_KEY);
       // Otherwise, the rest of the round would find no data.
       if (this.contents.size <= 2) await this.fill(group);
     }
-    await this.auditFiles(hasShortTtls);
+    await this.auditFiles(history, hasShortTtls);
   }
 
   private async reset(group: string): Promise<Omit<Surroundings, 'hasShortTtls'>> {
@@ -186,8 +192,9 @@ export class Exploration {
     const differing = differingItems(this.contents, replica as Contents);
     for (const [item, description] of differing)
       this.divergences.push({ copy: 'replica', calls: [...this.calls], item, description });
-    for (const key of new Set([...differing.keys()].map((item) => item.split(' ', 2).join(' '))))
-      await this.resend(key);
+    const keys = new Set([...differing.keys()].map((item) => item.split(' ', 2).join(' ')));
+    if (words[0] === HAS_RANDOM_RESULT) keys.add(`db0 ${words[1]}`);
+    for (const key of keys) await this.resend(key);
   }
 
   /** Replaces the writer's connection, whose replies no longer match its commands. */
@@ -228,7 +235,7 @@ export class Exploration {
   }
 
   /** The master's files have the round's commands, and the replica's have a snapshot of their result. */
-  private async auditFiles(hasShortTtls: boolean): Promise<void> {
+  private async auditFiles(history: FileHistory, hasShortTtls: boolean): Promise<void> {
     const { master, replica } = this.servers;
     if (hasShortTtls) await sleep(SHORT_TTL_MS);
     await rewrite(replica);
@@ -239,8 +246,14 @@ export class Exploration {
     }));
     const { differences, skipped } = await audit(servers);
     if (skipped.length > 0) throw new Error(`The audit is incomplete: ${skipped.join(', ')}`);
-    for (const { copy, item, description } of differences)
-      this.divergences.push({ copy: 'files', calls: this.calls, item, description: `${copy}: ${description}` });
+    for (const [copy, items] of Map.groupBy(differences, ({ copy }) => copy)) {
+      const calls = this.calls.slice(
+        0,
+        copy === 'the files of master' ? await history.callsUntilDifference() : undefined,
+      );
+      for (const { item, description } of items)
+        this.divergences.push({ copy: 'files', calls, item, description: `${copy}: ${description}` });
+    }
   }
 }
 

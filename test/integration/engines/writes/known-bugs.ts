@@ -12,17 +12,16 @@ export interface KnownBug {
 }
 
 const lastCall = ({ calls }: Divergence) => calls.at(-1)?.join(' ') ?? '';
-/** Matches a replica that differs in this item just after this call. */
+/** Matches a copy that differs in this item just after this call. */
 const after =
-  (call: RegExp, item = /./) =>
+  (call: RegExp, item = /./, copy: Divergence['copy'] = 'replica') =>
   (found: Divergence) =>
-    found.copy === 'replica' && call.test(lastCall(found)) && item.test(found.item);
-/** Matches files that differ in this item after a round with this call. */
+    found.copy === copy && call.test(lastCall(found)) && item.test(found.item);
+/** Matches files that differ in this item at any time after this call. Only a bug with `denied` commands may use it. */
 const inFiles = (call: RegExp, item: RegExp) => (found: Divergence) =>
   found.copy === 'files' && item.test(found.item) && found.calls.some((words) => call.test(words.join(' ')));
 
 const OPTION_AS_KEY = /^HSETEX f?[nx]x /i;
-const LEX_RANGE = /^ZREMRANGEBYLEX /;
 
 /** The changes that some versions do not replicate or reload. Any other difference fails the test. */
 export const KNOWN_BUGS = {
@@ -45,10 +44,10 @@ export const KNOWN_BUGS = {
     matches: inFiles(/^H(PEXPIRE|SETEX|GETEX) /, / field /),
   },
   'repeated-field': {
-    change: '`HSETEX` with a new field twice, the second time with a long value',
+    change: '`HSETEX` with the same field twice, if the hash is large or has a long value',
     effect: 'The server crashes at once',
     denied: ['hsetex'],
-    matches: (found) => found.copy === 'process' && /^HSETEX /.test(lastCall(found)),
+    matches: after(/^HSETEX .* FIELDS \d+ (?:\S* \S* )*(\S+) \S* (?:\S* \S* )*\1 /, /./, 'process'),
   },
   'empty-node': {
     change: 'A trim that leaves only deleted entries in a node of a stream',
@@ -61,7 +60,7 @@ export const KNOWN_BUGS = {
     change: '`HSETEX` on a key that is named `nx`, `xx`, `fnx` or `fxx`',
     effect:
       "The replicas reject it, which is [reported and repaired](runbooks.md#redissentinelcommandrejected). The master's file can be unloadable until its next rewrite",
-    matches: (found) => after(OPTION_AS_KEY)(found) || inFiles(OPTION_AS_KEY, /^all data$/)(found),
+    matches: (found) => after(OPTION_AS_KEY)(found) || after(OPTION_AS_KEY, /^all data$/, 'files')(found),
   },
   'repeated-option': {
     change: '`MSETEX` or `HSETEX` with a repeated option for the TTL',
@@ -104,7 +103,7 @@ export const KNOWN_BUGS = {
   'acked-trim': {
     change: 'A trim with `ACKED`, when the files are loaded',
     effect: 'Other acknowledged entries are trimmed',
-    matches: inFiles(/^X(TRIM|ADD) .* ACKED/, /^db\d+ stream:\d+$/),
+    matches: after(/^X(TRIM|ADD) .* ACKED/, /^db\d+ stream:\d+$/, 'files'),
   },
   sort: {
     change: '`SORT … BY … ALPHA STORE`, if weights are equal or missing',
@@ -114,12 +113,12 @@ export const KNOWN_BUGS = {
   'lex-range': {
     change: "`ZREMRANGEBYLEX` on members with different scores, for which the engines' manuals promise no result",
     effect: 'Other members are removed',
-    matches: (found) => after(LEX_RANGE)(found) || inFiles(LEX_RANGE, /sorted-set/)(found),
+    matches: after(/^ZREMRANGEBYLEX /),
   },
   'two-replies': {
     change: '`SET … GET` with a malformed digest for `IFDEQ` or `IFDNE`',
     effect: 'Nothing is lost, but the client gets two replies',
-    matches: (found) => found.copy === 'replies' && /^SET .* IFD(EQ|NE) /.test(lastCall(found)),
+    matches: after(/^SET .* IFD(EQ|NE) /, /./, 'replies'),
   },
 } satisfies Record<string, KnownBug>;
 
