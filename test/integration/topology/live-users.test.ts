@@ -91,6 +91,9 @@ it.for(VARIANTS)('a team is added, changed and removed, and the other user sees 
   const [team, subscriber, blocked] = await Promise.all([connect(AS_TEAM), connect(AS_TEAM), connect(AS_TEAM)]);
   void subscriber.send(['SUBSCRIBE', 'more:news']);
   const popped = blocked.send(['BLPOP', 'team:jobs', '0']);
+  // A subscription that arrives after the change is denied, and its connection stays open.
+  const isSubscribed = async () => `${await rehearsal.view.redis(master, 'PUBSUB', 'CHANNELS')}`.includes('more:news');
+  await rehearsal.until(isSubscribed, 'the subscriber has not subscribed');
   apply({ users: [SHOP, TEAM] });
   await untilTeam('denied', 'GET', 'more:a');
   expect(await team.send(['GET', 'more:a'], 5000)).toMatchObject({ message: expect.stringMatching(/^NOPERM/) });
