@@ -36,7 +36,7 @@ async function explore(program: Program, seeds: readonly number[], { task }: Tes
   return bugs;
 }
 
-// The results depend on the engines and not on this library, so a pull request only checks that the search works.
+// A pass takes minutes, so a pull request searches only one engine. The unit tests check each version's denied commands.
 describe.each(orSkipped(SUPPORTED.slice(0, 1), 'a supported engine'))('$name', (program) => {
   it('writes of one pass show no unknown bug', { timeout: 600_000 }, async (context) => {
     await explore(program, [1], context);
